@@ -151,6 +151,22 @@ func (s pageSuite) seatTaken(t *testing.T) {
 	require.Empty(t, ann.text("#notice"), "the closed notice returned")
 }
 
+// The loser of a race for the last seat learns that the table is full.
+func (s pageSuite) raceForLastSeat(t *testing.T) {
+	const holdPosts = `{
+		const send = fetch, released = new Promise((resolve) => (globalThis.release = resolve));
+		globalThis.fetch = (url, request) => (request?.method === "POST" ? released.then(() => send(url, request)) : send(url, request));
+	}`
+	table := s.openTable(t, "core7")
+	table.visit(table.host, noEngine) // keeps Ann's seat
+	eve := table.visit("", noEngine, holdPosts)
+	eve.joinAs("Eve")
+	table.seatGuest("Bob")
+	eve.shows(".waiting", "The table is full")
+	eve.eval(`release(), ""`)
+	eve.shows("#notice", "The table is full. You can watch")
+}
+
 // A guest who missed the start is offered the seat on every screen, and only a tap reclaims it.
 func (s pageSuite) guestDropsInLobby(t *testing.T) {
 	table := s.openTable(t, "core7")
@@ -162,6 +178,7 @@ func (s pageSuite) guestDropsInLobby(t *testing.T) {
 	bob.eval(`reconnect(), ""`)
 	bob.shows("#notice", "The computer played for you.")
 	bob.shows(".mine .return", "The computer is playing for you.")
+	require.Equal(t, "0", bob.eval(`String(document.querySelectorAll(".hand .card").length)`), "the bot's cards are shown")
 	table.finishMatch(table.host)
 	bob.shows(".result .return", "The computer will play the next match for you.")
 	bob.shows("#notice", "The computer played for you.")
@@ -170,6 +187,7 @@ func (s pageSuite) guestDropsInLobby(t *testing.T) {
 	require.Equal(t, "0", bob.eval(`String(reclaims)`))
 	bob.tap("I'm back")
 	bob.shows(".me", "Bob (you)")
+	bob.shows(".hand .card", "")
 	require.Empty(t, bob.text(".return"))
 }
 
@@ -193,7 +211,7 @@ func (s pageSuite) guestDropsAtResult(t *testing.T) {
 	table.waitHere(1, true)
 	table.startMatch()
 	bob.shows(".begun", "It's your turn.")
-	bob.tap("Play again")
+	bob.tap("Go to the match")
 	bob.shows(".me", "your turn")
 	require.EqualValues(t, 0, table.ok("GET", table.path, guest, nil)["made"], "a bot has chosen the hand")
 }

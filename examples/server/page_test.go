@@ -66,6 +66,7 @@ func TestPage(t *testing.T) {
 	t.Run("guest in two tabs", s.guestInTwoTabs)
 	t.Run("host drops in the lobby", s.hostDropsInLobby)
 	t.Run("seat taken", s.seatTaken)
+	t.Run("race for the last seat", s.raceForLastSeat)
 	t.Run("guest drops in the lobby", s.guestDropsInLobby)
 	t.Run("guest drops at the result", s.guestDropsAtResult)
 	t.Run("taps during an outage", s.tapsDuringOutage)

@@ -23,13 +23,17 @@ import (
 //   - requests lists the requests received. Except for event streams, each waits for a call of its respond or fail.
 //   - sendEvent(event) writes to all event streams. While held is an array, events queue there until release() is called.
 //   - reachable, if false, makes new requests fail.
-//   - advanceClock(seconds) advances Date.now.
+//   - stalled, if true, leaves new event streams without a response.
+//   - advanceClock(seconds) advances Date.now, and writes a heartbeat unless the server is unreachable or stalled.
 const fakeServerScript = `(() => {
 	const realFetch = fetch, start = Date.now(), streams = new Set();
 	let advanced = 0, newest;
 	const write = (stream, ...events) => stream.enqueue(new TextEncoder().encode(events.map((event) => "id: " + event.match + "." + event.observed + "\ndata: " + JSON.stringify(event) + "\n\n").join("")));
 	Date.now = () => start + advanced * 1000;
-	globalThis.advanceClock = (seconds) => void (advanced += seconds);
+	globalThis.advanceClock = (seconds) => {
+		advanced += seconds;
+		if (reachable && !globalThis.stalled) streams.forEach((stream) => stream.enqueue(new TextEncoder().encode(":\n\n")));
+	};
 	globalThis.sendEvent = (event) => {
 		newest = event;
 		if (globalThis.held) held.push(event);
@@ -48,8 +52,8 @@ const fakeServerScript = `(() => {
 		const { method = "GET", signal, headers, body } = request;
 		const aborted = new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
 		return Promise.race([aborted, new Promise((resolve, fail) => {
-			requests.push({ fail, route: method + " " + url.replace(/.*one\/?/, ""), headers, body: body && JSON.parse(body), respond: (json, status = 200) => resolve(Response.json(json, { status })) });
-			if (!url.includes("/events")) return;
+			requests.push({ fail, signal, route: method + " " + url.replace(/.*one\/?/, ""), headers, body: body && JSON.parse(body), respond: (json, status = 200) => resolve(Response.json(json, { status })) });
+			if (!url.includes("/events") || globalThis.stalled) return;
 			resolve(new Response(new ReadableStream({ start(stream) {
 				streams.add(stream);
 				signal.addEventListener("abort", () => (streams.delete(stream), stream.error(signal.reason)));
@@ -254,7 +258,7 @@ func TestOnline(t *testing.T) {
 		table.awaitNotice("")
 
 		// The client detects a silent connection, and resumes the stream after the last event.
-		eval[any](b, `void (reachable = false, advanceClock(41))`)
+		eval[any](b, `void (reachable = false, advanceClock(21))`)
 		table.awaitNotice("Connection lost")
 		eval[any](b, `void (reachable = true)`)
 		table.awaitNotice("")
@@ -280,6 +284,7 @@ func TestOnline(t *testing.T) {
 		table.until(`document.querySelector(".result.over .begun .clock")`)
 		require.Contains(t, eval[string](b, `document.querySelector(".story").textContent`), "Round 1 ends", "the last trick")
 		b.checkScreen(fmt.Sprintf("phone-en-light-o-begun-%v", firstRelease))
+		require.Equal(t, "Go to the match", b.text(".result .main"))
 		b.click(".result .main")
 		table.until(`document.querySelectorAll(".hand .can").length > 10 && !document.querySelector(".result")`)
 		require.NotContains(t, eval[[]string](b, requestedRoutes), "POST matches")
@@ -427,6 +432,7 @@ func TestOnline_SpectatorFollowsRematch(t *testing.T) {
 		table.sendEvent(0)
 		table.text(".result.over")
 		require.Empty(t, table.texts(".result .main"))
+		require.Contains(t, table.text(".result"), "The table is full.")
 		table.deal(seed)
 		table.sendEvent(30)
 		require.Equal(t, "Watch the next match", table.text(".result .main"))
@@ -459,4 +465,46 @@ func TestOnline_ReconnectDelays(t *testing.T) {
 	b := newProfile(t, phone, *seed).tab("/#one", fakeServerScript, recordDelays)
 	b.until(`delays.length === 25`)
 	require.Equal(t, append(slices.Repeat([]int{500}, 20), 1000, 2000, 4000, 5000, 5000), eval[[]int](b, `delays`))
+}
+
+// A stream times out after 20 seconds of silence. The timeout for its response starts at 5 seconds, and only grows.
+func TestOnline_StreamTimeouts(t *testing.T) {
+	t.Parallel()
+	// secondsUntilAbort advances the clock, and runs the page's intervals, until the newest stream is aborted.
+	const manualIntervals = `{
+		const intervals = [];
+		globalThis.setInterval = (f) => intervals.push(f);
+		globalThis.clearInterval = (id) => delete intervals[id - 1];
+		globalThis.secondsUntilAbort = () => {
+			let seconds = 0;
+			for (const { signal } = requests.at(-1); !signal.aborted && seconds < 100; seconds++) {
+				advanceClock(1);
+				intervals.forEach((f) => f());
+			}
+			return seconds;
+		};
+	}`
+	b := newProfile(t, phone, *seed).tab("/#one", fakeServerScript, manualIntervals)
+	for i, stream := range []struct {
+		timeout     int
+		nextStalled bool
+	}{{20, true}, {5, true}, {10, false}, {20, true}, {15, false}} {
+		b.until(fmt.Sprintf(`requests.length === %d`, i+1))
+		script := fmt.Sprintf(`{ globalThis.stalled = true; const seconds = secondsUntilAbort(); stalled = %t; seconds }`, stream.nextStalled)
+		require.Equal(t, stream.timeout, eval[int](b, script), "stream %d", i)
+	}
+}
+
+// A seat that was vacated in the lobby gets a spectator's view and no sequence number, even before anything has happened.
+func TestOnline_VacatedSeat(t *testing.T) {
+	t.Parallel()
+	table := watchTable(t)
+	eval[any](table.browser, `{
+		const send = sendEvent, bot = { name: "Ann", person: false, here: false };
+		sendEvent = (event) => send({ ...event, seat: 0, made: -1, seats: event.seats.with(0, bot), observations: [], sentences: [] });
+		null;
+	}`)
+	table.viewer = cards.Spectator
+	table.sendEvent(30)
+	require.Equal(t, "I'm back", table.text(".return button"))
 }

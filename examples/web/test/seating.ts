@@ -61,6 +61,7 @@ function check({ state, first, second, seat, frozen, hasLegal, behind, ...activi
 
   // Invariant 3.
   assert.equal(offers.join, seat < 0 && !playing && !frozen && [first, second].includes("bot"), "a free seat can be taken");
+  assert.equal(offers.full, seat < 0 && !playing && !frozen && !offers.join, "a missing \"Join\" is explained");
   return { ...requests, ...offers };
 }
 
@@ -73,4 +74,4 @@ for (const input of combinations(Object.entries(dimensions))) {
     throw new Error(JSON.stringify(input), { cause });
   }
 }
-assert.deepEqual([...outcomes].sort(), ["back", "join", "newer", "play", "reclaim", "seatTaken", "start", "turn"]);
+assert.deepEqual([...outcomes].sort(), ["back", "full", "join", "newer", "play", "reclaim", "seatTaken", "start", "turn"]);

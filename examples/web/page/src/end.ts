@@ -12,6 +12,8 @@ import type { Words } from "./words.js";
 export interface Leaving {
   /** Starts another match by the same rules. */
   readonly again?: ((rules: View["rules"]) => void) | undefined;
+  /** Reports whether another player has already started that match. */
+  nextIsRunning?(): boolean;
   /** Shows the record of the match: from its start, or at a mistake. */
   replay?(mistake?: Mistake): void;
   /** Offers the match to others. */
@@ -83,7 +85,7 @@ export function drawEnd(sight: Sight, leaving: Leaving): Child {
       rival === undefined ? [h("h2", null, headline(sight)), credited && gain(words, view)] : h("h2", null, words.outFirst(won ? "" : names[rival]!))),
     boardOf(view.game).result(sight),
     h("div", { class: "buttons" },
-      leaving.again && h("button", { type: "button", class: "main", onclick: () => leaving.again!(view.rules) }, words.newMatch),
+      leaving.again && h("button", { type: "button", class: "main", onclick: () => leaving.again!(view.rules) }, leaving.nextIsRunning?.() ? words.toMatch : words.newMatch),
       leaving.replay && h("button", { type: "button", onclick: () => leaving.replay!() }, words.lookAgain),
       leaving.share && h("button", { type: "button", onclick: () => leaving.share!() }, words.share)),
     leaving.more?.(view.rules),

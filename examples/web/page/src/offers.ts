@@ -45,3 +45,8 @@ export function drawJoin(words: Words, name: string, placeholder: string, join: 
       h("input", { type: "text", name: "name", maxlength: 20, value: name, placeholder, autocomplete: "nickname" })),
     h("button", { type: "submit", class: "main" }, words.join));
 }
+
+/** Draws the reason why a result offers no seat. */
+export function drawFull(words: Words): Child {
+  return h("p", { key: "full", class: "no-seat", role: "status" }, words.noSeatLeft);
+}

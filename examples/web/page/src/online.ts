@@ -8,7 +8,7 @@ import type { PageEngine } from "./engine.js";
 import type { Opening } from "./home.js";
 import { houseRules } from "./house.js";
 import { takeLane } from "./lanes.js";
-import { drawAlert, drawJoin } from "./offers.js";
+import { drawAlert, drawFull, drawJoin } from "./offers.js";
 import { Play } from "./play.js";
 import { clockTime, runClocks, secondsTo } from "./presence.js";
 import { Review } from "./review.js";
@@ -185,6 +185,8 @@ export class Online {
 
   leave(): void {
     this.gone.abort();
+    this.stream.abort();
+    this.shown?.closed.abort();
     this.told?.close();
     this.review.replay?.leave();
     this.ear.remove();
@@ -212,7 +214,7 @@ export class Online {
       }, 2000);
       this.stream = new AbortController();
       this.language = this.engine.language;
-      const signal = AbortSignal.any([this.stream.signal, gone]);
+      const { signal } = this.stream;
       const { token } = this;
       if (this.hasNewToken) this.last = ""; // the cursor belongs to another viewpoint
       let polled = false;
@@ -302,11 +304,12 @@ export class Online {
     const again = () => (this.offers.play ? () => this.takePart("play") : undefined);
     const play = new Play(this.page, told, this.words, {
       get again() { return again(); }, // the person can gain or lose a seat at the result
+      nextIsRunning: () => this.offers.newer === "started",
       ...(this.look!.options.publish && { replay: () => this.ask(() => this.openReview(told)) }),
-      more: () => [this.joinForm(), this.drawSeatChanges(), this.alert(this.offers, true)],
+      more: () => [this.joinForm(), this.offers.full && drawFull(this.words()), this.drawSeatChanges(), this.alert(this.offers, true)],
     }, { covered: () => this.screen === "review", alert: () => this.alert(this.offers), drawn: () => this.drawAlertBars() });
     this.shown = { told, play, closed: new AbortController() };
-    void play.follow(AbortSignal.any([this.shown.closed.signal, this.gone.signal]));
+    void play.follow(this.shown.closed.signal);
     scrollTo(0, 0);
   }
 
@@ -393,6 +396,7 @@ export class Online {
       if (this.gone.signal.aborted) return;
       // The next event shows that another person has taken the seat.
       if (error instanceof ServerError && error.code === "no_seat") this.stream.abort();
+      else if (error instanceof ServerError && error.code === "taken") this.shell.notice(this.words().noSeatLeft);
       else if (error instanceof NetworkError) this.shell.notice(this.words().unreachable);
       else this.shell.notice(`${this.words().broken} ${error.message}`);
     });

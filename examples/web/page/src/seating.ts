@@ -3,7 +3,8 @@
 //
 //  1. A bot never plays for a connected person unless the screen says so and offers "I'm back".
 //  2. No screen hides that it is the person's turn, or that the next match has started.
-//  3. In the lobby and between matches, a person without a seat can take one that no person holds.
+//  3. In the lobby and between matches, a person without a seat can take one that no person holds, or is told
+//     that there is none.
 
 import type { Look } from "./server.js";
 
@@ -13,7 +14,7 @@ export type Trigger =
   | "shown" // the first event after the tab became visible
   | "reconnected" // the first event after the stream was lost
   | "update" // any other event, or a redraw
-  | "play" // the person tapped "Start" or "Play again"
+  | "play" // the person tapped "Start", or a result's "Play again" or "Go to the match"
   | "back"; // the person tapped "I'm back"
 
 /** What the person is doing at a table. */
@@ -44,9 +45,11 @@ export interface Offers {
   readonly turn: boolean;
   /** The state of a match that is newer than the one on the screen. */
   readonly newer: "started" | "ended" | undefined;
-  /** Offer "Start" in the lobby, or "Play again" at a result. */
+  /** Offer "Start" in the lobby, or the next match at a result. */
   readonly play: boolean;
   readonly join: boolean;
+  /** The person could join now, but people hold all seats. */
+  readonly full: boolean;
   /** Another person has taken the seat that the person vacated. */
   readonly seatTaken: boolean;
 }
@@ -69,6 +72,7 @@ export function decideSeating(look: Look, activity: Activity): { readonly reques
   const away = seated && isAway(look, look.seat);
   const behind = activity.shownMatch < look.match;
   const toAct = seated && playing && !away && !own.bot && Boolean(look.view?.legal.length);
+  const hasFreeSeat = look.seats.some(({ person }) => !person);
   const canRequest = seated && activity.visible;
   return {
     requests: {
@@ -80,7 +84,8 @@ export function decideSeating(look: Look, activity: Activity): { readonly reques
       turn: toAct && (behind || !activity.live),
       newer: behind ? (playing ? "started" : "ended") : undefined,
       play: seated,
-      join: unseated && !playing && look.seats.some(({ person }) => !person),
+      join: unseated && !playing && hasFreeSeat,
+      full: unseated && !playing && !hasFreeSeat,
       seatTaken: unseated && activity.hasToken,
     },
   };

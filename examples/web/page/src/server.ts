@@ -57,6 +57,7 @@ export interface Look {
   readonly elapsed?: number;
   /** Why nobody can act at the table, where that is so. */
   readonly frozen?: string;
+  /** The seat's sequence number, or -1 with a spectator's view until a seat that was vacated in the lobby is reclaimed. */
   readonly made: number;
   readonly observed: number;
   readonly view?: Games[Game]["view"];
@@ -132,7 +133,19 @@ function throwNetworkError(cause: unknown): never {
 /** How long an answer may take, in milliseconds. */
 const patience = 10_000;
 /** How long a stream may be silent. A server gives a sign of life every 15 seconds. */
-const silence = 40_000;
+const silence = 20_000;
+/** The first timeout for a stream's response to begin, the amount by which each timeout raises it, and its maximum. */
+const connectTimeouts = { first: 5000, step: 5000, max: 40_000 };
+
+/** Returns a controller that also aborts when one of the signals does. AbortSignal.any would need iOS 17.4. */
+function linkedController(...signals: (AbortSignal | undefined)[]): AbortController {
+  const controller = new AbortController();
+  for (const signal of signals) {
+    if (signal?.aborted) controller.abort(signal.reason);
+    else signal?.addEventListener("abort", () => controller.abort(signal.reason), { signal: controller.signal });
+  }
+  return controller;
+}
 
 /** Milliseconds before each retry. Together they outlast a failover of the server's event log. */
 const backoff = [1000, 2000, 4000, 8000];
@@ -145,6 +158,8 @@ function newKey(): string {
 export class Server {
   /** The seat requests that have not succeeded or been rejected yet. */
   private readonly unresolved = new Map<string, { key: string; body: unknown }>();
+  /** The timeout for a stream's response to begin. It never shrinks, because a slow link would time out at every reconnection. */
+  private connectTimeout = connectTimeouts.first;
 
   /** Base is the address of the API, as in https://example.org/api/. */
   constructor(readonly base: string) {}
@@ -154,7 +169,7 @@ export class Server {
     const response = await fetch(this.base + path, {
       method, ...(body !== undefined && { body: JSON.stringify(body) }),
       headers: { ...(token && { Authorization: `Bearer ${token}` }), ...(key && { "Idempotency-Key": `"${key}"` }) },
-      signal: signal ? AbortSignal.any([signal, late]) : late, keepalive: method === "DELETE", // also when the page closes
+      signal: linkedController(signal, late).signal, keepalive: method === "DELETE", // also when the page closes
     }).catch(throwNetworkError);
     const text = await response.text().catch(throwNetworkError);
     let answer: { type?: string; code?: string; message?: string } = {};
@@ -245,19 +260,27 @@ export class Server {
   async *events(table: string, { token, last = "", language = "en", watch = false, signal }: {
     readonly token?: string | undefined; readonly last?: string; readonly language?: border.Language; readonly watch?: boolean; readonly signal?: AbortSignal;
   } = {}): AsyncGenerator<{ readonly id: string; readonly look: Look; readonly sent: number }> {
-    const end = new AbortController();
+    const end = linkedController(signal);
     const requested = Date.now();
-    let heard = requested;
-    const listening = setInterval(() => Date.now() - heard > silence && end.abort(), 1000); // a machine that has slept notices at once
+    let connected = false;
+    let deadline = requested + this.connectTimeout;
+    // Polling the clock lets a machine that has slept notice at once.
+    const listening = setInterval(() => {
+      if (Date.now() < deadline) return;
+      if (!connected) this.connectTimeout = Math.min(this.connectTimeout + connectTimeouts.step, connectTimeouts.max);
+      end.abort();
+    }, 1000);
     try {
       const response = await fetch(`${this.base}tables/${table}/events?language=${language}${watch ? "&watch=true" : ""}`, {
-        signal: signal ? AbortSignal.any([signal, end.signal]) : end.signal, headers: { "Last-Event-ID": last, ...(token && { Authorization: `Bearer ${token}` }) },
+        signal: end.signal, headers: { "Last-Event-ID": last, ...(token && { Authorization: `Bearer ${token}` }) },
       });
       if (!response.ok || !response.body) throw new ServerError(response.status, "", response.statusText);
+      connected = true;
+      deadline = Date.now() + silence;
       const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
       let text = "";
       for (let part = await reader.read(); !part.done; part = await reader.read()) {
-        heard = Date.now();
+        deadline = Date.now() + silence;
         text += part.value;
         for (let end; (end = text.indexOf("\n\n")) >= 0; text = text.slice(end + 2)) {
           const [, id, data] = /^id: (.*)\ndata: (.*)$/.exec(text.slice(0, end)) ?? [];

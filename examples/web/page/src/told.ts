@@ -53,7 +53,8 @@ export class Told implements Source {
 
   private guests: readonly Guest[] = [];
   private observed = 0;
-  private made = -1;
+  /** The last event's Look.made, which can be -1. */
+  private made: number | undefined;
   private acted = 0;
   private frozen: string | undefined;
   private readonly queue: { step: Step; news: readonly Moment[] }[] = [];
@@ -75,7 +76,8 @@ export class Told implements Source {
     this.attend(look, sent);
     if (this.over || (made === this.made && observations.length === 0)) return; // somebody has come or gone
     this.over = look.state === "over";
-    if (this.made >= 0) this.notice(look);
+    if (this.made !== undefined && this.made >= 0) this.notice(look, this.made);
+    else if (made < 0 && this.ownActions(observations).length > 0) this.standIn = "played"; // the seat was vacated in the lobby
     else if (!this.over && made > 0 && look.seats[this.seat]?.acted === 0) this.standIn = "played"; // after the end, it could be a newcomer
     if (made !== this.made) this.close();
     this.made = made;
@@ -111,13 +113,18 @@ export class Told implements Source {
   }
 
   /** Notices what a computer has done for the player. */
-  private notice({ seats, made, observations }: Look): void {
+  private notice({ seats, made, observations }: Look, madeBefore: number): void {
     const own = seats[this.seat];
-    if (!own || made <= this.made) return;
-    const byPerson = own.acted === undefined ? own.here : own.acted - this.acted === made - this.made;
-    const actions = observations.filter((o) => "seat" in o && o.seat === this.seat && deeds.includes(o.type));
+    if (!own || made <= madeBefore) return;
+    const byPerson = own.acted === undefined ? own.here : own.acted - this.acted === made - madeBefore;
+    const actions = this.ownActions(observations);
     const onlyPassed = actions.length > 0 && actions.every(({ type }) => type === "passed");
     this.standIn = byPerson ? undefined : !this.standIn && onlyPassed ? "passed" : "played"; // said once or twice, not each time
+  }
+
+  /** Returns the observations of the seat's own actions. */
+  private ownActions(observations: Look["observations"]): Look["observations"] {
+    return observations.filter((o) => "seat" in o && o.seat === this.seat && deeds.includes(o.type));
   }
 
   /** Stops sending what the player has done: the match has gone on. */

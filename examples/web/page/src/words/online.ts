@@ -2,7 +2,7 @@
 
 export const english = {
   people: "Play online", tables: "Open tables", join: "Join", waitPeople: "Waiting for players", free: "Empty seat",
-  fullTable: "The table is full", watchOnly: "You can watch when the match starts.",
+  fullTable: "The table is full", watchOnly: "You can watch when the match starts.", noSeatLeft: "The table is full. You can watch when the match starts.",
   frozenTable: "This table is frozen", comeBackLater: "If you have a seat here, come back later in this browser.",
   invite: "Send this link to your friends", copy: "Copy", copied: "Copied", begin: "Start", bots: "Computer players fill the empty seats.", noTable: "Table not found. It may have expired.",
   listTable: "List my online table so anyone can join", listHelp: "Otherwise, only people with your link can join.",
@@ -26,7 +26,7 @@ export const english = {
 
 export const thai: typeof english = {
   people: "เล่นออนไลน์", tables: "โต๊ะที่รอผู้เล่น", join: "เข้าร่วม", waitPeople: "กำลังรอผู้เล่น", free: "ว่าง",
-  fullTable: "โต๊ะเต็มแล้ว", watchOnly: "คุณดูได้เมื่อเกมเริ่ม",
+  fullTable: "โต๊ะเต็มแล้ว", watchOnly: "คุณดูได้เมื่อเกมเริ่ม", noSeatLeft: "โต๊ะเต็มแล้ว คุณดูได้เมื่อเกมเริ่ม",
   frozenTable: "โต๊ะนี้หยุดชั่วคราว", comeBackLater: "ถ้าคุณมีที่นั่งที่โต๊ะนี้ ให้กลับมาภายหลังด้วยเบราว์เซอร์นี้",
   invite: "ส่งลิงก์นี้ให้เพื่อน", copy: "คัดลอก", copied: "คัดลอกแล้ว", begin: "เริ่ม", bots: "คอมพิวเตอร์จะเล่นแทนที่นั่งว่าง", noTable: "ไม่พบโต๊ะนี้ อาจหมดอายุแล้ว",
   listTable: "แสดงโต๊ะออนไลน์ของฉันให้ทุกคนเข้าร่วมได้", listHelp: "หากไม่เลือก เฉพาะคนที่มีลิงก์เท่านั้นที่เข้าร่วมได้",
