@@ -146,7 +146,7 @@ func readSeats(value []byte) (seats Seats, err error) {
 		}
 		n, whole := jsontext.Int(item)
 		if !whole {
-			n = int(Nobody)
+			n = int(Chance) - 1 // a fraction or an overflow gets the error of any number out of range
 		}
 		seat, err := parseSeat(strconv.Itoa(n), Chance)
 		switch {

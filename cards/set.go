@@ -4,7 +4,6 @@ import (
 	"iter"
 	"math/bits"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/cardverse/rules/cards/internal/plain"
 )
@@ -202,8 +201,11 @@ func addAdjacent(set Set, text string, at int) (Set, int) {
 		if text[at] == '1' && text[suit] == '0' && suit+1 < len(text) {
 			r, suit = Ten, suit+1
 		}
+		// card is empty for an unknown suit, which has no bit, and for an unknown rank, whose bits lie below Deck.
+		// The mask 63 spares the check for an oversized shift.
 		card := (Set(suitBit[text[suit]]) << ((4 * r) & 63)) & Deck
-		if card&^set == 0 || suit+1 < len(text) && text[suit+1]-'!' >= utf8.RuneSelf-'!' {
+		isNewCard := card&^set != 0
+		if !isNewCard || suit+1 < len(text) && plain.MayBeSpace(text[suit+1]) {
 			break
 		}
 		set, at = set|card, suit+1

@@ -102,11 +102,13 @@ func list[T any](s *stream, p *[]T, element func(*T)) {
 
 // checksum returns the CRC-32 of data. Package hash/crc32 would add its tables and package sync to every program.
 func checksum(data []byte) [4]byte {
+	const polynomial = 0xedb88320 // IEEE, with its bits reversed
 	crc := ^uint32(0)
 	for _, b := range data {
 		crc ^= uint32(b)
 		for range 8 {
-			crc = crc>>1 ^ 0xedb88320&-(crc&1)
+			ifOdd := -(crc & 1) // all ones if the low bit is set, which avoids a branch
+			crc = (crc >> 1) ^ (polynomial & ifOdd)
 		}
 	}
 	crc = ^crc

@@ -104,6 +104,7 @@ func (h *Host[S, V, A, E, O]) Apply(actions ...A) ([]E, error) {
 		}
 		m.recordAction(a, m.observed())
 		m.observe(events[n:])
+		// For a zero Host, m is a temporary. It must be kept if the game's zero State has accepted an action.
 		if h.m == nil {
 			h.m = new(m)
 		}

@@ -17,11 +17,8 @@ func newParseError(offset int, code cards.Code, msg string) error {
 // offset, for parsers that delegate part of their input. It clears the line and
 // column; see [Locate]. Other errors are returned unchanged.
 func ShiftOffset(err error, n int) error {
-	if err == nil {
-		return nil
-	}
-	var p *cards.ParseError
-	if !errors.As(err, &p) {
+	p, ok := errors.AsType[*cards.ParseError](err)
+	if !ok {
 		return err
 	}
 	moved := *p
@@ -34,11 +31,8 @@ func ShiftOffset(err error, n int) error {
 // its offset in input. Exported parsers call it last. Other errors are returned
 // unchanged.
 func Locate(err error, input string) error {
-	if err == nil {
-		return nil
-	}
-	var p *cards.ParseError
-	if !errors.As(err, &p) {
+	p, ok := errors.AsType[*cards.ParseError](err)
+	if !ok {
 		return err
 	}
 	return p.In(input)
@@ -71,10 +65,13 @@ func ReadFields(text, version string, n int) (fields []string, offsets []int, er
 	return new(fieldBuffer).read(text, version, n) // small enough to inline, so the buffer is on the caller's stack
 }
 
+// bufferedFields is the number of fields in a position of President. More fields only cost allocations.
+const bufferedFields = 13
+
 // fieldBuffer is the initial storage for the results of ReadFields.
 type fieldBuffer struct {
-	fields  [13]string
-	offsets [13]int
+	fields  [bufferedFields]string
+	offsets [bufferedFields]int
 }
 
 func (b *fieldBuffer) read(text, version string, n int) (fields []string, offsets []int, err error) {

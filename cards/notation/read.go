@@ -76,10 +76,12 @@ func formOf(text string) Form {
 	word := text[:plain.Word(text, 0)]
 	seat, _, hasColon := strings.Cut(word, ":")
 	game, version, versioned := strings.Cut(word, "/")
+	beginsTag := text[0] == '[' && inner != "" && cards.ValidName(inner[:1]) // a tag's name starts with a letter
+	beginsObject := text[0] == '{' && (inner == "" || inner[0] == '"' || inner[0] == '}')
 	switch {
-	case text[0] == '[' && inner != "" && cards.ValidName(inner[:1]):
+	case beginsTag:
 		return Record
-	case text[0] == '[', text[0] == '{' && strings.Trim(inner[:min(1, len(inner))], `"}`) == "":
+	case text[0] == '[', beginsObject:
 		return "JSON"
 	case hasColon && isNumber(seat):
 		return Action

@@ -156,8 +156,9 @@ func quotation(text string, at int) int {
 // cutValue parses a tag's value, whose opening quotation mark is at first. It returns the offset after the tag, which
 // ends with a quotation mark of the same kind (plain or typographic) and a bracket.
 func cutValue(text string, first int) (value string, end int, err error) {
-	kind := quotation(text, first)
-	at := first + kind
+	markLen := quotation(text, first)
+	typographic := markLen > len(`"`)
+	at := first + markLen
 	var decoded []byte // the value up to the offset done
 	for done := at; at < len(text); {
 		size := 1
@@ -180,10 +181,10 @@ func cutValue(text string, first int) (value string, end int, err error) {
 			decoded = append(append(decoded, plain.TrimEnd(text[done:at])...), ' ')
 			done, size = next, next-at
 		case c == '"' || c == "“"[0]:
-			if quotation(text, at) != kind {
+			if quotation(text, at) != markLen {
 				break
 			}
-			size = kind
+			size = markLen
 			switch next := plain.Skip(text, at+size); {
 			case next == len(text):
 				return "", 0, newParseError(next, cards.CodeEnd, "missing ] at the end of the tag")
@@ -191,7 +192,7 @@ func cutValue(text string, first int) (value string, end int, err error) {
 				return text[done:at], next + 1, nil
 			case text[next] == ']':
 				return string(append(decoded, text[done:at]...)), next + 1, nil
-			case kind == 1 || text[next] == '[':
+			case !typographic || text[next] == '[':
 				return "", 0, newParseError(at, cards.CodeSyntax, tagForm)
 			}
 		}

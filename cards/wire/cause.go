@@ -84,7 +84,7 @@ func notationOf(text string) string {
 }
 
 // isGameName reports whether a word could be a game's name: lowercase letters and digits, starting with a letter. That
-// excludes fractions and dates. The word "a" does not count either.
+// excludes fractions and dates. The word "a" is excluded only so that input such as a/1 keeps its released error code.
 func isGameName(word string) bool {
 	const letters, digits = "abcdefghijklmnopqrstuvwxyz", "0123456789"
 	if word == "" || word == "a" {

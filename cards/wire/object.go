@@ -425,8 +425,10 @@ func (o *Object) CardsAt(v Value) cards.Set {
 	if o.err != nil {
 		return 0
 	}
-	var set cards.Set
-	for set, c.scanner.At = compactCards(v.raw); c.next(); {
+	// The fast path reads the cards that are in canonical form, and the cursor resumes after them.
+	set, end := compactCards(v.raw)
+	c.scanner.At = end
+	for c.next() {
 		text, err := c.item.bytes()
 		if err != nil {
 			o.Join(err)
@@ -467,7 +469,9 @@ func compactCards(array []byte) (set cards.Set, at int) {
 
 // cardOf returns the set of the one card whose canonical spelling is text, or the empty set.
 func cardOf(text []byte) cards.Set {
-	if len(text) < 2 || len(text) > 3 || (text[0] == '1') != (len(text) == 3) || len(text) == 3 && text[1] != '0' {
+	isTen := len(text) == 3 && text[0] == '1' && text[1] == '0'
+	isOther := len(text) == 2 && text[0] != '1'
+	if !isTen && !isOther {
 		return 0
 	}
 	return cardsByByte.first[text[0]] & cardsByByte.last[text[len(text)-1]]

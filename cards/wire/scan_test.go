@@ -15,6 +15,14 @@ import (
 	"github.com/cardverse/rules/cards/internal/jsontext"
 )
 
+// isOneValue reports whether the scanner finds exactly one JSON value in data.
+func isOneValue(data []byte) bool {
+	s := jsontext.Scanner{Data: data}
+	s.ScanValue()
+	s.Space()
+	return !s.Bad && s.At == len(data)
+}
+
 // requireScan asserts that the scanner accepts the same documents as encoding/json, and that an error has the right code
 // and offset.
 func requireScan(t require.TestingT, data []byte) {
@@ -29,7 +37,7 @@ func requireScan(t require.TestingT, data []byte) {
 		data = append([]byte("   "), rest...) // encoding/json rejects a byte order mark; spaces keep the offsets
 	}
 	whole := p == nil && s.At == len(data)
-	if whole != (json.Valid(data) && utf8.Valid(data)) || whole != (jsontext.Value(data) != nil) {
+	if whole != (json.Valid(data) && utf8.Valid(data)) || whole != isOneValue(data) {
 		require.Fail(t, "encoding/json differs", "%q: %v", s.Data, p)
 	}
 	if p == nil {
@@ -140,7 +148,7 @@ func TestScanDeep(t *testing.T) {
 		for _, depth := range []int{jsontext.MaxDepth, jsontext.MaxDepth + 1, 100 * jsontext.MaxDepth} {
 			data := []byte(strings.Repeat(of.open, depth) + of.middle + strings.Repeat(of.end, depth))
 			requireScan(t, data)
-			require.Equal(t, depth == jsontext.MaxDepth, jsontext.Value(data) != nil)
+			require.Equal(t, depth == jsontext.MaxDepth, isOneValue(data))
 		}
 	}
 }

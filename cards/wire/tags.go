@@ -67,13 +67,18 @@ func readTermination(o *Object) (cards.Termination, error) {
 	switch {
 	case t.Cause == "":
 		o.Fail("cause", cards.CodeUnknown, "a termination needs a cause")
-	case !o.Has("seat") && (cards.Tags{Termination: t}).Validate(1) != nil: // validation reports the unknown cause
+	case !o.Has("seat") && isUnknownCause(t.Cause): // validation reports the cause, rather than a missing seat
 	case t.Cause.HasSeat():
 		t.Seat = cards.Seat(o.Int("seat", 0, int(cards.MaxSeat)))
 	default:
 		o.Without("seat")
 	}
 	return t, o.Close()
+}
+
+// isUnknownCause reports whether validation rejects a cause. Seat 0 of a one-seat match is valid with every known one.
+func isUnknownCause(cause cards.Cause) bool {
+	return cards.Tags{Termination: cards.Termination{Cause: cause}}.Validate(1) != nil
 }
 
 // Comments reads the optional "comments" field of a record with the given number of actions. It accepts the comments in

@@ -34,17 +34,21 @@ func Path(data []byte, at int, missing string) string {
 			}
 			return pathText(path, "")
 		}
-		depth, within := s.depth, due
+		depth := s.depth
+		// inValue is true if this step scans a value without opening a container. An error then belongs to the last
+		// element of the path, and not to its parent.
+		inValue := due
 		if due {
 			due = s.Value()
 		} else {
 			due = s.Next()
 		}
 		if s.depth > depth {
-			path, within = append(path, step{item: -1}), false
+			path = append(path, step{item: -1})
+			inValue = false
 		}
 		switch last := len(path) - 1; {
-		case s.Bad && within: // in a value
+		case s.Bad && inValue:
 			return pathText(path, "")
 		case s.Bad: // in a field name or a separator
 			return pathText(path[:last], "")

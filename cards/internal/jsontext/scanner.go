@@ -45,18 +45,6 @@ func (s *Scanner) closing() byte {
 	return s.deep[s.depth-1-len(s.shallow)]
 }
 
-// Value returns data without surrounding whitespace, or nil if data is not
-// exactly one JSON value.
-func Value(data []byte) []byte {
-	s := Scanner{Data: data}
-	start, end := s.ScanValue()
-	s.Space()
-	if s.Bad || s.At < len(data) {
-		return nil
-	}
-	return data[start:end:end]
-}
-
 // Kind returns a byte that identifies the type of a value: {, [, ", n for null, t for booleans and '0' for numbers. It
 // returns 0 for empty input.
 func Kind(value []byte) byte {
@@ -72,9 +60,10 @@ func Kind(value []byte) byte {
 	return '0'
 }
 
-// Members returns the fields of a JSON object. Among duplicate names, the last one wins.
+// Members returns the fields of a JSON object, or nil for another value. Among duplicate names, the last one wins.
+// The value must be well-formed, without surrounding whitespace.
 func Members(data []byte) map[string][]byte {
-	s := Scanner{Data: Value(data)}
+	s := Scanner{Data: data}
 	if Kind(s.Data) != '{' {
 		return nil
 	}
@@ -271,6 +260,8 @@ func (s *Scanner) word(text string) {
 func skipStrings(data []byte, at int, list bool) (end int, bad bool) {
 	for at++; uint(at) < uint(len(data)); {
 		switch c := data[at]; {
+		// Lower bytes wrap around, so one comparison selects ASCII from '#' up. That excludes the quotation mark and
+		// control characters, and leaves the space and '!' to the default case.
 		case c-'#' < utf8.RuneSelf-'#' && c != '\\':
 			at++
 		case c == '"':

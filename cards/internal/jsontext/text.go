@@ -71,17 +71,18 @@ func Bytes(raw []byte) (text []byte, half int) {
 			if short := strings.IndexByte("bfnrt", c); short >= 0 {
 				c = "\b\f\n\r\t"[short]
 			} else if c == 'u' {
-				r := unit(inner[i-1:])
+				backslash := i - 1
+				r, end := unit(inner[backslash:]), backslash+escapeLen
 				if utf16.IsSurrogate(r) {
-					r = utf16.DecodeRune(r, unit(inner[i+5:]))
+					r = utf16.DecodeRune(r, unit(inner[end:]))
 					if r != utf8.RuneError {
-						i += 6
+						end += escapeLen
 					} else if half < 0 {
-						half = i
+						half = len(`"`) + backslash // an offset in raw
 					}
 				}
 				text = utf8.AppendRune(text, r)
-				i += 4
+				i = end - 1
 				continue
 			}
 		}
@@ -90,11 +91,13 @@ func Bytes(raw []byte) (text []byte, half int) {
 	return text, half
 }
 
+const escapeLen = len(`\u0000`)
+
 // unit returns the UTF-16 code unit of the \u escape at the start of raw, or 0 if there is none.
 func unit(raw []byte) rune {
-	if len(raw) < 6 || raw[0] != '\\' || raw[1] != 'u' {
+	if len(raw) < escapeLen || raw[0] != '\\' || raw[1] != 'u' {
 		return 0
 	}
-	n, _ := strconv.ParseUint(string(raw[2:6]), 16, 16)
+	n, _ := strconv.ParseUint(string(raw[2:escapeLen]), 16, 16)
 	return rune(n)
 }

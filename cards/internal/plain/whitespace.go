@@ -12,9 +12,14 @@ import (
 const nonASCIISpace = "\u0085\u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u200b\u2028\u2029" +
 	"\u202f\u205f\u2060\u3000\ufeff"
 
+// MayBeSpace reports whether c is a space, a control character below it, or part of a non-ASCII character. Bytes below
+// '!' wrap around, so one comparison covers both ends of the range.
+func MayBeSpace(c byte) bool { return c-'!' >= utf8.RuneSelf-'!' }
+
 // Skip returns the offset of the first non-whitespace character at or after at.
 func Skip(text string, at int) int {
-	if at < len(text) && text[at]-'!' >= utf8.RuneSelf-'!' { // avoids a call in the common case
+	// This test avoids a call in the common case. It repeats MayBeSpace, with which Skip would be too large to inline.
+	if at < len(text) && text[at]-'!' >= utf8.RuneSelf-'!' {
 		at = skip(text, at)
 	}
 	return at
@@ -45,13 +50,15 @@ func Word(text string, at int) int {
 		b := text[at : at+8]
 		word := uint64(b[0]) | uint64(b[1])<<8 | uint64(b[2])<<16 | uint64(b[3])<<24 |
 			uint64(b[4])<<32 | uint64(b[5])<<40 | uint64(b[6])<<48 | uint64(b[7])<<56
+		// Subtracting '!' sets the top bit of a lower byte, and a non-ASCII byte has it already. A borrow affects only
+		// later bytes, so the lowest bit of other marks the first one for which MayBeSpace is true.
 		if other := ((word - '!'*ones) | word) & (utf8.RuneSelf * ones); other != 0 {
 			at += bits.TrailingZeros64(other) >> 3
 			break
 		}
 		at += 8
 	}
-	for at < len(text) && (text[at]-'!' < utf8.RuneSelf-'!' || text[at] != ' ' && skip(text, at) == at) {
+	for at < len(text) && (!MayBeSpace(text[at]) || text[at] != ' ' && skip(text, at) == at) {
 		at++
 	}
 	return at
@@ -65,7 +72,7 @@ func Trim(text string) (trimmed string, at int) {
 
 // TrimEnd returns text without trailing whitespace.
 func TrimEnd(text string) string {
-	for text != "" && text[len(text)-1]-'!' >= utf8.RuneSelf-'!' {
+	for text != "" && MayBeSpace(text[len(text)-1]) {
 		_, size := utf8.DecodeLastRuneInString(text)
 		last := len(text) - size
 		if Skip(text, last) == last {

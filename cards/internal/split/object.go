@@ -2,6 +2,12 @@ package split
 
 // This file finds the end of a JSON record.
 
+// valueDueAfter reports whether a JSON value can follow the byte c.
+func valueDueAfter(c int) bool { return c == ':' || c == ',' || c == '[' }
+
+// inFirstColumn reports whether a line break directly precedes an offset, which must be positive.
+func (s *scanner) inFirstColumn(at int) bool { return s.buf[at-1] == '\n' || s.buf[at-1] == '\r' }
+
 // endOfJSON returns the end of the object at offset 0. A truncated object ends where another record begins.
 func (s *scanner) endOfJSON() int {
 	depth := 1
@@ -16,7 +22,7 @@ func (s *scanner) endOfJSON() int {
 		switch {
 		case c == eof,
 			c == '{' && s.beginsRecord(at),
-			c == '{' && lineStart && last != ':' && last != ',' && last != '[' && (s.buf[at-1] == '\n' || s.buf[at-1] == '\r'),
+			c == '{' && lineStart && !valueDueAfter(last) && s.inFirstColumn(at),
 			c == '[' && lineStart && s.beginsTag(at):
 			return at
 		case c == '\n', c == '\r':

@@ -123,11 +123,15 @@ func (s *scanner) fill(at int) int {
 // capacity returns the size of the next buffer. A large one grows in few steps and stops at the limit, because the
 // discarded buffers add to the peak memory.
 func (s *scanner) capacity() int {
-	n := len(s.buf)
-	if s.limit/64 < n && n < s.limit {
+	small := s.limit / 64
+	switch n := len(s.buf); {
+	case n <= small:
+		return n + n/2 + blockSize
+	case n < s.limit:
 		return min(4*n, s.limit) + blockSize
+	default:
+		return n + small + blockSize
 	}
-	return n + min(n/2, s.limit/64) + blockSize
 }
 
 // discard drops n bytes, counting lines and columns as [cards.ParseError.In] does.

@@ -215,15 +215,16 @@ func (s *scanner) quotation(at int) int {
 // endOfTag returns the end of the tag whose value is quoted at an offset, or 0 if it is malformed. It never looks past
 // the opening of another tag with the same kind of quotation mark, which keeps the total time linear.
 func (s *scanner) endOfTag(name string, quote int) int {
-	kind := s.quotation(quote)
-	if name == "" || kind == 0 {
+	markLen := s.quotation(quote)
+	if name == "" || markLen == 0 {
 		return 0
 	}
-	for at := quote + kind; at-quote <= maxTagBytes+kind; at++ {
+	typographic := markLen > len(`"`)
+	for at := quote + markLen; at-quote <= maxTagBytes+markLen; at++ {
 		switch c := s.peek(at); {
-		case c == eof, c == '[' && kind > 1 && s.beginsTag(at):
+		case c == eof, c == '[' && typographic && s.beginsTag(at):
 			return 0
-		case c == '\\' && s.peek(at+1) != '[':
+		case c == '\\' && s.peek(at+1) != '[': // a bracket is not skipped, because it may open another tag
 			at++
 		case c == '\n', c == '\r': // a value may be wrapped
 			next := s.skipSpace(at)
@@ -231,11 +232,11 @@ func (s *scanner) endOfTag(name string, quote int) int {
 				return 0
 			}
 			at = next - 1
-		case s.quotation(at) == kind:
-			if next := s.skipSpace(at + kind); s.peek(next) == ']' {
+		case s.quotation(at) == markLen:
+			if next := s.skipSpace(at + markLen); s.peek(next) == ']' {
 				return next + 1
 			}
-			if kind == 1 {
+			if !typographic {
 				return 0
 			}
 		}
