@@ -104,10 +104,14 @@ func numHands(size int) int {
 	return (size + 1) * (size + 2) * (size + 3) / 6
 }
 
-// firstHand returns the index in hands of the first hand of a size.
+// firstHand returns the index in hands of the first hand of a size. The formula is the sum of numHands over all
+// smaller sizes.
 func firstHand(size int) int { return size * (size + 1) * (size + 2) * (size + 3) / 24 }
 
-func listHands() (list [330]Hand) {
+// totalHands is the number of hands of up to HandSize cards, which is firstHand(HandSize + 1).
+const totalHands = 330
+
+func listHands() (list [totalHands]Hand) {
 	k := 0
 	for size := range HandSize + 1 {
 		for red := size; red >= 0; red-- {

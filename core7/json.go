@@ -140,10 +140,11 @@ const gameName = "core7"
 func (h Hand) MarshalJSON() ([]byte, error) { return wire.Marshal(h, Hand.write), nil }
 
 func (h Hand) write(w *wire.Writer) {
-	w.List(1, func(int) {
+	w.List(1, func(int) { // only for the brackets: this one call writes all elements
 		for c, counts := Red, h.n; counts != 0; c, counts = c+1, counts>>4 {
 			if n := int(counts & maxCount); n > 0 {
-				w.Raw(colorRuns[c][:n*len(colorRuns[c])/maxCount-len(",")])
+				elementLen := len(colorRuns[c]) / maxCount
+				w.Raw(colorRuns[c][:n*elementLen-len(",")])
 			}
 		}
 	})

@@ -72,7 +72,7 @@ func readView(o *wire.Object) (View, error) {
 		v.done = bothSeats &^ pending
 	}
 	for seat, n := range o.Ints("wins", NumSeats, 0, winsNeeded) {
-		v.wins |= wins(n) << (4 * seat)
+		v.wins |= wins(n) << winsShift(cards.Seat(seat))
 	}
 	for item := range o.List("rounds") {
 		if v.pile.count() == HandSize {

@@ -149,18 +149,19 @@ func stateOf(r Rules, h holding, p pile) (s State, field int, err error) {
 	if h.hand(0).Len() > HandSize || h.hand(1).Len() > HandSize {
 		return s, handsField, parseError(0, cards.CodeState, "a hand has more than seven cards")
 	}
-	s, at, reason := rebuild(r.pack(), h, p)
+	s, round, reason := rebuild(r.pack(), h, p)
 	switch {
-	case reason != 0 && at < 0:
+	case reason != 0 && round < 0:
 		return s, handsField, parseError(0, cards.CodeState, "each hand and its cards in the pile must add up to seven")
-	case reason != 0 && at == p.count():
+	case reason != 0 && round == p.count():
 		return s, locksField, parseError(0, cards.CodeState, "impossible lock: "+reason.message())
 	case reason != 0:
-		before := board{pile: p.before(at)}.appendRounds(nil)
-		if at > 0 {
-			at = len(before) + len(",")
+		offset := 0
+		if round > 0 {
+			earlierRounds := board{pile: p.before(round)}.appendRounds(nil)
+			offset = len(earlierRounds) + len(",")
 		}
-		return s, roundsField, parseError(at, cards.CodeState, "impossible round: "+reason.message())
+		return s, roundsField, parseError(offset, cards.CodeState, "impossible round: "+reason.message())
 	case s.holding != h:
 		return s, locksField, parseError(0, cards.CodeState, "two locked cards would have been revealed")
 	}

@@ -28,7 +28,8 @@ func (p packedRules) winner(played [NumSeats]Color) cards.Seat { // C5
 	return p.winnerOf(played[0], played[1])
 }
 
-// winnerOf is like winner, but its arguments stay in registers, which an array does not.
+// winnerOf is like winner, but its arguments stay in registers, which an array does not. p&1 is the cycle without the
+// options. The masks keep each index within the table, so the compiler omits the bounds checks.
 func (p packedRules) winnerOf(first, second Color) cards.Seat { return winners[p&1][first&7][second&7] }
 
 // loser returns the seat that loses a round by color, or Nobody for a tie.

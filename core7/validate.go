@@ -100,8 +100,12 @@ func rebuild(r packedRules, h holding, p pile) (s State, at int, reason Reason) 
 		}
 		s.holding = s.holding.withLock(0, played[0]).withLock(1, played[1])
 		s = s.reveal()
-		if discarded != 0 { // step rejects a discard after a tie
-			s, reason = s.step(Discard(max(r.loser(played), 0), discarded))
+		if discarded != 0 {
+			seat := r.loser(played)
+			if seat == cards.Nobody {
+				seat = 0 // any player, so that step rejects the discard after a tie, and not the seat
+			}
+			s, reason = s.step(Discard(seat, discarded))
 			if reason != 0 {
 				return s, i, reason
 			}

@@ -24,6 +24,8 @@ const (
 
 var kindName = [...]string{"none", "deal", "play", "pass", "return"}
 
+func (k Kind) valid() bool { return KindDeal <= k && k <= KindReturn }
+
 // String returns the name of the kind: deal, play, pass or return.
 func (k Kind) String() string {
 	if int(k) >= len(kindName) {

@@ -195,7 +195,8 @@ func readLegacyRules(o *wire.Object) (Rules, error) {
 		switch {
 		case !o.Has(option.name):
 		case option.hasValue():
-			h |= packField(option.bits, o.Int(option.name, 0, option.bits.value(option.bits)))
+			largest := option.bits.value(option.bits) // the field's value with all its bits set
+			h |= packField(option.bits, o.Int(option.name, 0, largest))
 		case o.Bool(option.name):
 			h |= option.bits
 		}
@@ -231,11 +232,16 @@ func (r *Rules) UnmarshalYAML(decode func(any) error) error {
 		delete(unknown, option.name)
 	}
 	if len(unknown) > 0 {
-		names := strings.NewReplacer("map[", "[", ":{}", "").Replace(fmt.Sprintf("%.24q", unknown)) // fmt sorts them
-		return parseError(0, cards.CodeMember, "unknown fields in the rules: "+names)
+		return parseError(0, cards.CodeMember, "unknown fields in the rules: "+quotedKeys(unknown))
 	}
 	*r = Rules(parsed)
 	return nil
+}
+
+// quotedKeys lists the keys of a map, as in ["a" "b"]. It edits the output of fmt, map["a":{} "b":{}], in which they are
+// sorted and cut to 24 characters.
+func quotedKeys(fields map[string]ignored) string {
+	return strings.NewReplacer("map[", "[", ":{}", "").Replace(fmt.Sprintf("%.24q", fields))
 }
 
 // ignored discards a YAML value, which keeps unrelated settings out of error messages. It rejects a fraction, which the

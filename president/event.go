@@ -169,7 +169,7 @@ func (s *State) appendEvents(list []Event, a Action, effects actionEffects, next
 		}
 	}
 	if effects.skipped != 0 {
-		list = append(list, Event{kind: Skipped, seat: effects.skipped.next(0), to: cards.Nobody})
+		list = append(list, Event{kind: Skipped, seat: effects.skipped.only(), to: cards.Nobody})
 	}
 	switch {
 	case effects.trickEnded:

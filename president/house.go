@@ -76,7 +76,8 @@ func (b *board) mustOpenWithThree(phase Phase, played cards.Set) bool { // H1
 	return b.house.has(houseOpener) && b.round == 1 && phase == Playing && played == 0
 }
 
-// endsTrick reports whether a set ends the trick at once.
+// endsTrick reports whether a set ends the trick at once. The low bits of house are Rules.Enders. The empty set of a
+// pass has rank 0, so its shift count wraps around to 255, and the result is false.
 func (b *board) endsTrick(set cards.Set) bool { // H4
 	return b.house != 0 && (b.house>>(set.Lowest().Rank()-1))&1 != 0
 }

@@ -189,7 +189,13 @@ func (r Result) write(w *wire.Writer) {
 }
 
 func (p Places) write(w *wire.Writer) {
-	w.List(p.worst(), func(i int) { w.Int(int(max(p.At(i+1), freePlace))) })
+	w.List(p.worst(), func(i int) {
+		if seat := p.At(i + 1); seat != cards.Nobody {
+			w.Int(int(seat))
+		} else {
+			w.Int(freePlace)
+		}
+	})
 }
 
 // freePlace marks, in JSON, a place that is still free while a worse one is taken (H5).
@@ -208,18 +214,12 @@ func (p *Places) UnmarshalJSON(data []byte) error {
 
 // readPlaces reads a list of seats by place, for a match with the given number of players.
 func readPlaces(o *wire.Object, name string, players int) (p Places) {
-	list, taken := o.Ints(name, players, freePlace, players-1), 0
-	for i, seat := range list {
-		if seat == freePlace {
-			continue
-		}
-		taken++
-		if p.Of(cards.Seat(seat)) == 0 {
+	for i, seat := range o.Ints(name, players, freePlace, players-1) {
+		if p.Of(cards.Seat(seat)) != 0 {
+			o.Fail(name, cards.CodeSeat, "duplicate seat")
+		} else if seat != freePlace {
 			p = p.with(cards.Seat(seat), i+1)
 		}
-	}
-	if p.Len() != taken {
-		o.Fail(name, cards.CodeSeat, "duplicate seat")
 	}
 	return p
 }

@@ -228,13 +228,8 @@ func readObservation(doc *wire.Object) (Observation, error) {
 		if o.Seat == o.To { // P22
 			doc.Fail("to", cards.CodeState, "a seat cannot give cards to itself")
 		}
-	case Played:
-		o.readCards(doc, 1, 4)
-		if o.Cards == 0 || o.Cards&^laneOf(o.Cards) != 0 { // P7
-			doc.Fail("cards", cards.CodeState, ErrMixed.message())
-		}
-	case TrickEnded:
-		if doc.Has("cards") { // H4
+	case Played, TrickEnded:
+		if o.Kind == Played || doc.Has("cards") { // a trick's end has cards only under H4
 			o.readCards(doc, 1, 4)
 			if o.Cards == 0 || o.Cards&^laneOf(o.Cards) != 0 { // P7
 				doc.Fail("cards", cards.CodeState, ErrMixed.message())

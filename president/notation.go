@@ -36,7 +36,7 @@ func (a Action) Append(dst []byte) []byte {
 	dst = append(dst, ':')
 	dst = append(dst, a.kind.String()...)
 	switch {
-	case a.kind == KindPass || a.kind-1 >= KindReturn: // a pass and an invalid kind have no cards
+	case a.kind == KindPass || !a.kind.valid(): // a pass and an invalid kind have no cards
 		return dst
 	case !a.cards.Valid():
 		return append(dst, "=?"...)
@@ -66,7 +66,7 @@ func (a Action) checkEncodable() error {
 
 // wellFormed reports whether all parts of the action are in range, in which case it can be read back.
 func (a Action) wellFormed() bool {
-	return 0 <= a.seat && a.seat <= cards.MaxSeat && KindDeal <= a.kind && a.kind <= KindReturn && a.cards.Valid()
+	return 0 <= a.seat && a.seat <= cards.MaxSeat && a.kind.valid() && a.cards.Valid()
 }
 
 // MarshalText returns the action in notation, for flags, XML, YAML and map keys (but not in encoding/json/v2).
@@ -419,6 +419,7 @@ func (o *option) parse(value string) (house, error) {
 		return house(ranks), err
 	}
 	for n, name := range o.names {
+		// Equal lengths exclude the Kelvin sign and the long s, which EqualFold matches with k and s.
 		if len(name) == len(value) && strings.EqualFold(name, value) {
 			return packField(o.bits, n), nil
 		}

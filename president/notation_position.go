@@ -124,7 +124,7 @@ func (b *board) appendTrick(dst []byte, p progress, open *table) []byte {
 		dst = append(dst, '-')
 	}
 	for rest := p.passed; rest != 0; rest &= rest - 1 {
-		dst = appendNumber(dst, int(rest.next(-1)))
+		dst = appendNumber(dst, int(rest.lowest()))
 	}
 	if p.skipped != 0 { // H3
 		dst = appendNumber(append(dst, 'x'), int(p.Skipped()))
@@ -199,17 +199,13 @@ func (s *State) parseField(i int, text string) (err error) {
 
 // derive computes the fields that the notation omits: active, dealt, beats and owes.
 func (s *State) derive() {
-	for seat := range cards.Seat(s.players) {
-		has := s.table.hand(seat) != 0
-		switch {
-		case s.phase == Playing && has:
-			s.active = s.active.with(seat)
-		case s.phase == Dealing && has && s.places.Len() < int(s.players):
-			s.dealt++
-		}
-	}
 	switch s.phase {
+	case Dealing:
+		if s.places.Len() < int(s.players) { // otherwise, the cards are left from the previous round
+			s.dealt = s.seatsWithCards().count()
+		}
 	case Playing:
+		s.active = s.seatsWithCards()
 		s.beats = s.playable(s.table.played)
 	case Returning:
 		for _, p := range s.pairs() {

@@ -22,10 +22,8 @@ func (p Places) Of(seat cards.Seat) int {
 
 // At returns the seat that took a place, or cards.Nobody if none has yet.
 func (p Places) At(place int) cards.Seat {
-	const ones = 0x111111 // the lowest bit of each seat
-	differs := p.n ^ uint32(place)*ones
-	differs |= differs >> 1
-	equal := ones &^ (differs | differs>>2)
+	// The product repeats place for every seat, so the XOR is zero only at a seat with that place.
+	equal := onePerSeat &^ nonzeroSeats(p.n^(uint32(place)*onePerSeat))
 	if uint(place-1) >= 15 || equal == 0 {
 		return cards.Nobody
 	}
@@ -33,9 +31,15 @@ func (p Places) At(place int) cards.Seat {
 }
 
 // Len counts the places taken.
-func (p Places) Len() int {
-	n := p.n | p.n>>1
-	return bits.OnesCount32((n | n>>2) & 0x111111)
+func (p Places) Len() int { return bits.OnesCount32(nonzeroSeats(p.n)) }
+
+// onePerSeat contains the lowest of each seat's four bits.
+const onePerSeat = 0x111111
+
+// nonzeroSeats returns the lowest bit of each seat whose four bits in n are not all zero.
+func nonzeroSeats(n uint32) uint32 {
+	n |= n >> 1
+	return (n | n>>2) & onePerSeat
 }
 
 // prefixLen returns the number of consecutive places taken, starting with the first. It excludes the worst places,
@@ -61,6 +65,9 @@ func (p Places) worst() int {
 
 // with returns p with a place assigned to a seat that has none yet.
 func (p Places) with(seat cards.Seat, place int) Places { return Places{p.n | uint32(place)<<(4*seat)} }
+
+// without returns p without the place of a seat.
+func (p Places) without(seat cards.Seat) Places { return Places{p.n &^ (15 << (4 * seat))} }
 
 // Role is the title that a seat earns by its place and keeps until the next round ends (P19). The zero Role means none.
 type Role uint8

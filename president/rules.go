@@ -182,7 +182,10 @@ func (r Rules) MaxActions() int {
 		return 0
 	}
 	n := r.Players
-	plays, passes := deckSize-1, (n-1)*(deckSize+1-2*n)+n*(n-1)/2-1
+	plays := deckSize - 1
+	fullRoundsOfPasses := deckSize - n - (n - 1) // one for each card but the n last ones and the n-1 that are beaten
+	passesAfterGoingOut := n*(n-1)/2 - 1         // the sum of n-1 down to 2
+	passes := fullRoundsOfPasses*(n-1) + passesAfterGoingOut
 	if houseOf(r) != 0 {
 		passes = (n - 1) * (plays - 1)
 	}

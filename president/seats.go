@@ -23,8 +23,14 @@ func (b seatBits) except(others seatBits) seatBits  { return b &^ others }
 // atMostOne reports whether b contains one seat or none.
 func (b seatBits) atMostOne() bool { return b&(b-1) == 0 }
 
+// count returns the number of seats in b.
+func (b seatBits) count() uint8 { return uint8(bits.OnesCount8(uint8(b))) }
+
+// lowest returns the lowest seat in b, which must not be empty.
+func (b seatBits) lowest() cards.Seat { return cards.Seat(bits.TrailingZeros8(uint8(b))) }
+
 // only returns the seat in b, which must contain exactly one.
-func (b seatBits) only() cards.Seat { return cards.Seat(bits.TrailingZeros8(uint8(b))) }
+func (b seatBits) only() cards.Seat { return b.lowest() }
 
 // next returns the first seat in b after seat, wrapping around; b must not be empty. Duplicating the bits turns the
 // wraparound into a plain shift.

@@ -12,6 +12,7 @@ type table struct {
 
 // dealtTo returns the cards that a player holds or has played.
 func (t *table) dealtTo(seat cards.Seat) cards.Set {
+	// Negating a bit of n copies it to every card, so differs contains the cards whose three-bit code is not n.
 	n := uint64(seat + 1)
 	differs := t.planes[0] ^ cards.Set(-(n & 1))
 	differs |= t.planes[1] ^ cards.Set(-((n >> 1) & 1))

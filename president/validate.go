@@ -349,8 +349,9 @@ func checkTop(s *State) (Clause, string) {
 // would give.
 func (s *State) ownerPlaceMatchesTop() bool { // P17, H5
 	before := *s
-	before.places.n &^= 15 << (4 * s.owner)
-	return s.places.Of(s.owner) == before.place(s.top, s.reversed != s.reverses(s.top))
+	before.places = s.places.without(s.owner)
+	wasReversed := s.reversed != s.reverses(s.top) // the order before that set was played
+	return s.places.Of(s.owner) == before.place(s.top, wasReversed)
 }
 
 // checkSkip checks that a skipped seat is the first eligible one after the owner of the last set, and that the set can

@@ -130,16 +130,7 @@ func (v View) Check(a Action) error {
 }
 
 // Legal yields the legal actions of the viewer, in the order of [State.AppendLegal].
-func (v View) Legal() iter.Seq[Action] {
-	return func(yield func(Action) bool) {
-		var room [maxLegal]Action
-		for _, a := range v.AppendLegal(room[:0]) {
-			if !yield(a) {
-				return
-			}
-		}
-	}
-}
+func (v View) Legal() iter.Seq[Action] { return v.ownState().Legal(v.seat) }
 
 // AppendLegal appends the legal actions of the viewer to dst, like [State.AppendLegal].
 func (v View) AppendLegal(dst []Action) []Action { return v.ownState().AppendLegal(dst, v.seat) }
