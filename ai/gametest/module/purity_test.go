@@ -27,26 +27,27 @@ var coreImports = []string{
 // io and encoding/xml are for methods that only fmt and encoding/xml call, so a program that uses neither does not link
 // them. No file needs encoding/json.
 var moreImports = map[string][]string{
-	"json.go":      {modulePath + "/cards/wire"},
-	"json_view.go": {modulePath + "/cards/wire"},
+	"format_json.go":      {modulePath + "/cards/wire"},
+	"format_json_view.go": {modulePath + "/cards/wire"},
 
-	"game/json.go": {"encoding/xml", "fmt"},
-	"redact.go":    {"encoding/xml", "fmt", "io"},
-	"sql.go":       {"database/sql/driver"},
-	"log.go":       {"fmt", "log/slog"},
+	"game/json.go":   {modulePath + "/cards/wire", "encoding/xml", "fmt"},
+	"game/log.go":    {"fmt", "log/slog"},
+	"redact.go":      {"encoding/xml", "fmt", "io"},
+	"redact_sql.go":  {"database/sql/driver"},
+	"redact_slog.go": {"fmt", "log/slog"},
 
-	"encoding.go": {modulePath + "/cards/wire", "encoding/xml", "fmt"},
-	"binary.go":   {modulePath + "/cards/compact"},
-	"archive.go":  {modulePath + "/cards/archive", modulePath + "/cards/wire", "io"},
+	"format_encoders.go": {modulePath + "/cards/wire", "encoding/xml", "fmt"},
+	"format_binary.go":   {modulePath + "/cards/compact"},
+	"format_archive.go":  {modulePath + "/cards/archive", modulePath + "/cards/wire", "io"},
 
-	"archive/archive.go": {modulePath + "/cards/internal/split"},
+	"archive/archive.go": {modulePath + "/cards/internal/split", modulePath + "/cards/wire", "io"},
 	"split/split.go":     {"io"},
 
-	"core7/gostring.go":     {"fmt"},
-	"president/gostring.go": {"fmt"},
+	"core7/format_gostring.go":     {"fmt"},
+	"president/format_gostring.go": {"fmt"},
 
-	"core7/move.go":     {modulePath + "/core7/internal/movetext"},
-	"president/move.go": {modulePath + "/president/internal/movetext"},
+	"core7/format_move.go":     {modulePath + "/core7/internal/movetext"},
+	"president/format_move.go": {modulePath + "/president/internal/movetext"},
 }
 
 // TestPurity reports impure constructs in the core packages, with file and line; see impure.
@@ -151,12 +152,14 @@ func f(n int, list []int, own map[int]int) {
 		requireFault(t, "code.go", head+code+"\n}\n", 5, fault)
 	}
 	for path, files := range map[string]string{ // the files that may import them
-		"errors": "state.go json.go redact.go log.go", modulePath + "/cards": "state.go json.go redact.go log.go",
-		"fmt": "redact.go log.go", "io": "redact.go", modulePath + "/cards/wire": "json.go", "log/slog": "log.go",
+		"errors":              "state.go format_json.go redact.go redact_slog.go",
+		modulePath + "/cards": "state.go format_json.go redact.go redact_slog.go",
+
+		"fmt": "redact.go redact_slog.go", "io": "redact.go", modulePath + "/cards/wire": "format_json.go", "log/slog": "redact_slog.go",
 		"encoding/json": "", "os": "", "time": "", "math/rand/v2": "", "sync": "", "unsafe": "", "reflect": "", "C": "",
 		"math": "", "net/http": "", modulePath + "/core7": "", "testing": "",
 	} {
-		for _, name := range []string{"state.go", "json.go", "redact.go", "log.go"} {
+		for _, name := range []string{"state.go", "format_json.go", "redact.go", "redact_slog.go"} {
 			fault := path
 			if slices.Contains(strings.Fields(files), name) {
 				fault = ""

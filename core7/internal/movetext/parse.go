@@ -9,7 +9,7 @@
 //  3. Terms become readings, which count the cards of each color. Multiplication signs are merged into their counts
 //     (times.go), and then each count is paired with the color before or after it (readings.go). Here that gives RRGGBBX
 //     and RGGBBXX.
-//  4. Package core7 chooses among the readings (its move.go). Both are legal hands, so the text is ambiguous.
+//  4. Package core7 chooses among the readings (its format_move.go). Both are legal hands, so the text is ambiguous.
 //
 // The grammar is frozen, because a server reads a retried text again and must get the same action.
 // TestParseMove_Checksum in package core7 pins it.

@@ -10,7 +10,7 @@
 //  3. Terms become readings (readings.go). Each term is tried in every role that it can have in a group, which is the
 //     cards of one rank (group.go). "Rank, rank, suit" is a four and the four of spades; "count, rank, plural" is all
 //     four fours. A reading is marked if it needs an unlikely role (doubt.go).
-//  4. Package president chooses among the readings (its move.go). If both are legal, the text is ambiguous.
+//  4. Package president chooses among the readings (its format_move.go). If both are legal, the text is ambiguous.
 //
 // The grammar is frozen, because a server reads a retried text again and must get the same action.
 // TestParseMove_Checksum in package president pins it.

@@ -1,7 +1,7 @@
 package core7
 
 // This file implements the text of actions, observations, enumerations, rules and records. Positions are in
-// notation_position.go.
+// format_text_position.go.
 
 import (
 	"strings"

@@ -1,6 +1,7 @@
 package president
 
-// This file implements the JSON of rules, actions, results, errors and records. Views and observations are in json_view.go.
+// This file implements the JSON of rules, actions, results, errors and records. Views and observations are in
+// format_json_view.go.
 //
 // The parsers return a *[ParseError]. For a malformed document json.Unmarshal does not call them, and returns an error
 // of its own. For a value nested in another document, offsets count from the start of the value; wire.Locate converts
