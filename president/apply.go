@@ -59,7 +59,7 @@ func (s *State) step(a Action) (effects actionEffects, reason Reason) {
 	if s.phase == Playing && s.turn == a.seat { // the common case skips the general checks
 		switch a.kind {
 		case KindPlay:
-			hand := s.table.hand(a.seat)
+			hand := s.locations.hand(a.seat)
 			if reason := s.checkPlay(a.cards, hand); reason != 0 {
 				return effects, reason
 			}
@@ -93,7 +93,7 @@ func (s *State) pass(seat cards.Seat) (effects actionEffects) {
 // play makes a set the one to beat (P7, P8). goesOut is set if the set empties the seat's hand.
 func (s *State) play(seat cards.Seat, set cards.Set, goesOut bool) (effects actionEffects) {
 	previousTop, wasReversed := s.top, s.reversed
-	s.table.played |= set
+	s.locations.played |= set
 	s.top, s.owner = set, seat
 	effects.revolution = s.reverses(set)
 	if effects.revolution {
@@ -109,7 +109,7 @@ func (s *State) play(seat cards.Seat, set cards.Set, goesOut bool) (effects acti
 		}
 	}
 	if s.house != 0 {
-		s.beats = s.playable(s.table.played)
+		s.beats = s.playable(s.locations.played)
 		s.clearSkipAndPasses()
 		if s.endsTrick(set) {
 			s.passed = s.active // nobody is eligible to follow
@@ -205,10 +205,10 @@ func (s *State) endRound() {
 func (s *State) deal(to cards.Seat, hand cards.Set) {
 	if s.dealt == 0 {
 		s.round++
-		s.table, s.exchange = table{}, exchange{}
+		s.locations, s.exchange = locations{}, exchange{}
 		s.previous, s.places = s.places, Places{}
 	}
-	s.table.move(hand, to)
+	s.locations.move(hand, to)
 	s.dealt++
 	if s.dealt < s.players {
 		return
@@ -225,9 +225,9 @@ func (s *State) deal(to cards.Seat, hand cards.Set) {
 	s.phase = Returning
 	for _, p := range s.pairs() { // P22
 		if p.giver != cards.Nobody {
-			set := best(s.table.hand(p.giver), p.size)
+			set := best(s.locations.hand(p.giver), p.size)
 			storeCards(&s.exchange.gifts, p, set)
-			s.table.move(set, p.taker)
+			s.locations.move(set, p.taker)
 			s.owes = s.owes.with(p.taker)
 		}
 	}
@@ -239,7 +239,7 @@ func (s *State) giveBack(seat cards.Seat, set cards.Set) {
 	for _, p := range s.pairs() {
 		if p.taker == seat {
 			storeCards(&s.exchange.returns, p, set)
-			s.table.move(set, p.giver)
+			s.locations.move(set, p.giver)
 		}
 	}
 	s.owes = s.owes.without(seat)
@@ -251,7 +251,7 @@ func (s *State) giveBack(seat cards.Seat, set cards.Set) {
 // opener returns the seat that leads the first trick of the match.
 func (s *State) opener() cards.Seat { // P4, H1
 	for seat := range cards.Seat(s.players) {
-		if s.house.has(houseOpener) && contains(s.table.hand(seat), threeOfClubs) {
+		if s.house.has(houseOpener) && contains(s.locations.hand(seat), threeOfClubs) {
 			return seat
 		}
 	}

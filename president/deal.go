@@ -18,7 +18,7 @@ func (s State) Shuffled(pick func(n int) int) []Action {
 	deck := buf[:0]
 	rest := cards.Deck
 	if s.dealt > 0 {
-		rest = s.table.undealt()
+		rest = s.locations.undealt()
 	}
 	for ; rest != 0; rest &= rest - 1 {
 		deck = append(deck, rest.Lowest())

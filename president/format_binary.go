@@ -59,10 +59,10 @@ func binaryCodec() compact.Codec[State, Action] {
 			switch {
 			case s.phase != Dealing:
 				return 0, 0
-			case s.dealt == 0: // the table still has the cards of the previous round
+			case s.dealt == 0: // the locations are still those of the previous round
 				return cards.Deck, s.Rules().HandSize(0)
 			}
-			return s.table.undealt(), s.Rules().HandSize(cards.Seat(s.dealt))
+			return s.locations.undealt(), s.Rules().HandSize(cards.Seat(s.dealt))
 		},
 		Deal: func(s State, hand cards.Set) Action { return Deal(cards.Seat(s.dealt), hand) },
 		Hand: Action.Cards,

@@ -35,9 +35,9 @@ func (s State) Notation() string { return string(s.AppendNotation(nil)) }
 func (s State) AppendNotation(dst []byte) []byte {
 	dst = s.appendHead(dst, s.phase)
 	for seat := range cards.Seat(s.players) {
-		dst = appendSet(appendSlash(dst, seat), s.table.hand(seat))
+		dst = appendSet(appendSlash(dst, seat), s.locations.hand(seat))
 	}
-	dst = s.appendTrick(dst, s.progress, &s.table)
+	dst = s.appendTrick(dst, s.progress, &s.locations)
 	if s.exchange == (exchange{}) {
 		return append(dst, '-')
 	}
@@ -97,7 +97,7 @@ func (b *board) appendHead(dst []byte, phase Phase) []byte {
 }
 
 // appendTrick appends the fields from shown to points, with a leading and a trailing space.
-func (b *board) appendTrick(dst []byte, p progress, open *table) []byte {
+func (b *board) appendTrick(dst []byte, p progress, open *locations) []byte {
 	dst = append(dst, ' ')
 	if open.played == 0 {
 		dst = append(dst, '-')
@@ -206,7 +206,7 @@ func (s *State) derive() {
 		}
 	case Playing:
 		s.active = s.seatsWithCards()
-		s.beats = s.playable(s.table.played)
+		s.beats = s.playable(s.locations.played)
 	case Returning:
 		for _, p := range s.pairs() {
 			if p.giver != cards.Nobody && s.exchange.returned(p) == 0 {
@@ -270,10 +270,10 @@ func (s *State) parseCards(seat cards.Seat, word string) (cards.Set, error) {
 	if err != nil {
 		return 0, err
 	}
-	if set&^s.table.undealt() != 0 {
+	if set&^s.locations.undealt() != 0 {
 		return 0, parseError(0, cards.CodeTwice, "duplicate card")
 	}
-	s.table.move(set, seat)
+	s.locations.move(set, seat)
 	return set, nil
 }
 
@@ -290,7 +290,7 @@ func parseShown(s *State, text string) error {
 	}
 	return parsePerSeat(s, text, func(seat cards.Seat, word string) error {
 		set, err := s.parseCards(seat, word)
-		s.table.played |= set
+		s.locations.played |= set
 		return err
 	})
 }

@@ -34,7 +34,7 @@ func (s *State) check(a Action) Reason {
 		if a.kind == KindPass {
 			return s.checkPass(a.cards)
 		}
-		return s.checkPlay(a.cards, s.table.hand(a.seat))
+		return s.checkPlay(a.cards, s.locations.hand(a.seat))
 	}
 	return ErrKind
 }
@@ -50,7 +50,7 @@ func (s *State) checkDeal(to cards.Seat, hand cards.Set) Reason {
 		return ErrNotCards
 	case hand.Len() != s.Rules().HandSize(to):
 		return ErrDealSize
-	case s.dealt > 0 && !contains(s.table.undealt(), hand):
+	case s.dealt > 0 && !contains(s.locations.undealt(), hand):
 		return ErrDealt
 	}
 	return 0
@@ -72,7 +72,7 @@ func (s *State) checkReturn(seat cards.Seat, set cards.Set) Reason { // P24
 		return ErrNotCards
 	case set.Len() != s.returnSize(seat) && !s.house.has(houseExchangeOne):
 		return ErrReturnSize
-	case !contains(s.table.hand(seat), set):
+	case !contains(s.locations.hand(seat), set):
 		return ErrNotHeld
 	case set.Len() != s.returnSize(seat): // H6
 		return ErrReturnOne
@@ -154,7 +154,7 @@ func (s State) AppendLegal(dst []Action, seat cards.Seat) []Action {
 	if s.phase != Playing || s.turn != seat {
 		return s.appendReturns(dst, seat, false)
 	}
-	hand := s.table.hand(seat)
+	hand := s.locations.hand(seat)
 	if s.top == 0 { // P7
 		first := len(dst)
 		for k := range 4 {
@@ -176,7 +176,7 @@ func (s State) AppendDistinct(dst []Action, seat cards.Seat) []Action {
 	if s.phase != Playing || s.turn != seat {
 		return s.appendReturns(dst, seat, true)
 	}
-	hand := s.table.hand(seat)
+	hand := s.locations.hand(seat)
 	if s.top == 0 { // P7
 		if s.beats == threeOfClubs { // H1
 			hand &= laneOf(threeOfClubs)
@@ -195,7 +195,7 @@ func (s State) appendReturns(dst []Action, seat cards.Seat, distinct bool) []Act
 	if !s.isPlayer(seat) || !s.owes.has(seat) {
 		return dst
 	}
-	hand := s.table.hand(seat)
+	hand := s.locations.hand(seat)
 	for set := range combinations(hand, s.returnSize(seat)) {
 		if !distinct || usesLowestSuits(hand, set) {
 			dst = append(dst, Action{KindReturn, seat, set})

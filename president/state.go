@@ -18,8 +18,8 @@ import (
 type State struct {
 	progress
 	board
-	table    table
-	exchange exchange
+	locations locations
+	exchange  exchange
 }
 
 // board and progress are the public part of a match (P27), shared by State and View. Both embed them directly, because
@@ -208,7 +208,7 @@ func (s State) Hand(seat cards.Seat) cards.Set {
 	if !s.isPlayer(seat) {
 		return 0
 	}
-	return s.table.hand(seat)
+	return s.locations.hand(seat)
 }
 
 // Shown returns the cards that a seat has played in this round or, between rounds, in the round just ended.
@@ -216,5 +216,5 @@ func (s State) Shown(seat cards.Seat) cards.Set {
 	if !s.isPlayer(seat) {
 		return 0
 	}
-	return s.table.shown(seat)
+	return s.locations.shown(seat)
 }

@@ -87,7 +87,7 @@ func checkRound(s *State) (Clause, string) {
 }
 
 func checkCards(s *State) (Clause, string) {
-	t := &s.table
+	t := &s.locations
 	all := t.planes[0] | t.planes[1] | t.planes[2] | t.played
 	if !all.Valid() || t.played&t.undealt() != 0 {
 		return P2, "a card is not in the deck or was played without being dealt"
@@ -168,7 +168,7 @@ func checkPlaces(s *State) (Clause, string) {
 // seatsWithCards returns the seats whose hands are not empty.
 func (s *State) seatsWithCards() (seats seatBits) {
 	for seat := range cards.Seat(s.players) {
-		if s.table.hand(seat) != 0 {
+		if s.locations.hand(seat) != 0 {
 			seats = seats.with(seat)
 		}
 	}
@@ -331,11 +331,11 @@ func checkTop(s *State) (Clause, string) {
 	case s.trickIsCleared(): // a lead
 	case s.top == 0:
 		return P10, "the previous trick was not cleared"
-	case s.table.played == 0:
+	case s.locations.played == 0:
 		return P7, "a set is on the table but no cards were played"
 	case !s.isPlayer(s.owner) || s.passed.has(s.owner):
 		return P9, "the owner of the last set has passed or is not in the match"
-	case s.top&laneOf(s.top) != s.top || s.top&^s.table.shown(s.owner) != 0:
+	case s.top&laneOf(s.top) != s.top || s.top&^s.locations.shown(s.owner) != 0:
 		return P7, "the last set has mixed ranks or was not played by its owner"
 	case !s.active.has(s.owner) && !s.ownerPlaceMatchesTop():
 		return P17, "the seat that went out on the last set has the wrong place"
@@ -361,7 +361,7 @@ func checkSkip(s *State) (Clause, string) { // H3
 		return 0, ""
 	}
 	eligible := s.active.except(s.passed).without(s.owner)
-	earlierOfRank := s.table.played & laneOf(s.top) &^ s.top
+	earlierOfRank := s.locations.played & laneOf(s.top) &^ s.top
 	if earlierOfRank.Len() < s.top.Len() { // not enough for a set
 		earlierOfRank = 0
 	}
@@ -387,7 +387,7 @@ func checkTurn(s *State) (Clause, string) {
 			between = false
 		case between && s.active.except(s.passed).except(s.skipped).has(seat):
 			return P8, "the turn has bypassed a seat that may still follow"
-		case !between && s.passed.has(seat) && (s.table.played == s.top || s.house.has(houseReenter)): // H2
+		case !between && s.passed.has(seat) && (s.locations.played == s.top || s.house.has(houseReenter)): // H2
 			return P8, "a seat passed before its turn"
 		}
 	}
@@ -397,7 +397,7 @@ func checkTurn(s *State) (Clause, string) {
 // checkOrder checks that an opening set of four reversed the order, and that a reversed order has a possible cause.
 func checkOrder(s *State) (Clause, string) {
 	switch {
-	case !s.reversed && s.table.played == s.top && s.reverses(s.top):
+	case !s.reversed && s.locations.played == s.top && s.reverses(s.top):
 		return P13, "a set of four did not reverse the rank order"
 	case s.reversed && (!s.revolution || !s.wholeRankPlayed()):
 		return P13, "the rank order is reversed without a revolution"
@@ -408,7 +408,7 @@ func checkOrder(s *State) (Clause, string) {
 // wholeRankPlayed reports whether one seat has played all four cards of a rank.
 func (s *State) wholeRankPlayed() bool {
 	for seat := range cards.Seat(s.players) {
-		for rest := s.table.shown(seat); rest != 0; rest &^= laneOf(rest) {
+		for rest := s.locations.shown(seat); rest != 0; rest &^= laneOf(rest) {
 			if rest&laneOf(rest) == laneOf(rest) {
 				return true
 			}
@@ -422,12 +422,12 @@ func checkStart(s *State) (Clause, string) {
 	switch {
 	case s.phase != Playing:
 		return 0, ""
-	case s.table.played != 0:
-		if s.round == 1 && s.house.has(houseOpener) && s.table.played&threeOfClubs == 0 {
+	case s.locations.played != 0:
+		if s.round == 1 && s.house.has(houseOpener) && s.locations.played&threeOfClubs == 0 {
 			return H1, "the match was not opened with the 3 of clubs"
 		}
 		return 0, ""
-	case s.round == 1 && s.house.has(houseOpener) && s.table.hand(s.turn)&threeOfClubs == 0:
+	case s.round == 1 && s.house.has(houseOpener) && s.locations.hand(s.turn)&threeOfClubs == 0:
 		return H1, "the first leader does not hold the 3 of clubs"
 	case s.round == 1 && !s.house.has(houseOpener) && s.turn != 0:
 		return P4, "the first leader is not seat 0"
@@ -459,7 +459,7 @@ func checkExchange(s *State) (Clause, string) {
 		if returned == 0 {
 			owes = owes.with(p.taker)
 		}
-		giverCards, takerCards := s.table.dealtTo(p.giver), s.table.dealtTo(p.taker)
+		giverCards, takerCards := s.locations.dealtTo(p.giver), s.locations.dealtTo(p.taker)
 		switch {
 		case gift.Len() != p.size || returned != 0 && returned.Len() != p.size:
 			return P22, "the exchange has the wrong number of cards"
@@ -482,7 +482,7 @@ func checkExchange(s *State) (Clause, string) {
 func checkBeats(s *State) (Clause, string) {
 	var beats cards.Set
 	if s.phase == Playing {
-		beats = s.playable(s.table.played)
+		beats = s.playable(s.locations.played)
 	}
 	if s.beats != beats {
 		return P8, "the cached playable cards do not match the last set"

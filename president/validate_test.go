@@ -86,10 +86,10 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 	require.NoError(t, err)
 	dealing := findState(t, 4, func(s State) bool { return s.dealt == 2 && s.round == 1 })
 	dealing2 := findState(t, 4, func(s State) bool { return s.dealt == 2 && s.round == 2 })
-	lead := findState(t, 4, func(s State) bool { return s.phase == Playing && s.table.played == 0 })
+	lead := findState(t, 4, func(s State) bool { return s.phase == Playing && s.locations.played == 0 })
 	lead2 := findState(t, 4, func(s State) bool { // after an exchange that returned neither a given card nor a better one
 		first, x := s.pairs()[0], s.exchange
-		return s.phase == Playing && s.table.played == 0 && s.round == 2 &&
+		return s.phase == Playing && s.locations.played == 0 && s.round == 2 &&
 			x.gift(first)&x.returned(first) == 0 && x.returns[2] < x.gifts[2]
 	})
 	// The positions trick, out2 and later have at least one seat that is out.
@@ -98,8 +98,8 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 	})
 	out2 := findState(t, 5, func(s State) bool { return s.top != 0 && s.places.Len() == 2 && s.active&bit(s.owner) == 0 })
 	later := findState(t, 5, func(s State) bool { return s.phase == Playing && s.top == 0 && s.places.Len() == 1 })
-	first := findState(t, 5, func(s State) bool { return s.top != 0 && s.table.played == s.top && s.passed == 0 })
-	four := findState(t, 4, func(s State) bool { return s.top.Len() == 4 && s.table.played == s.top })
+	first := findState(t, 5, func(s State) bool { return s.top != 0 && s.locations.played == s.top && s.passed == 0 })
+	four := findState(t, 4, func(s State) bool { return s.top.Len() == 4 && s.locations.played == s.top })
 	reversed := findState(t, 4, func(s State) bool { return s.reversed && s.round == 1 })
 	between := findState(t, 4, func(s State) bool { return s.betweenRounds() && s.round == 1 })
 	between2 := findState(t, 4, func(s State) bool { return s.betweenRounds() && s.round == 2 })
@@ -116,20 +116,20 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		corrupt func(s *State)
 		want    Clause
 	}{
-		{"a bit below the deck", lead, func(s *State) { s.table.planes[0] |= 1 }, P2},
-		{"a bit above the deck", lead, func(s *State) { s.table.planes[2] |= 1 << 63 }, P2},
-		{"an invalid card is played", trick, func(s *State) { s.table.played |= 1 << 60 }, P2},
-		{"a card that is not dealt is played", dealing, func(s *State) { s.table.played |= nthCard(s.table.undealt(), 0) }, P2},
-		{"a card dealt to an unknown seat", dealing, func(s *State) { s.table.move(nthCard(s.table.undealt(), 0), 5) }, P2},
+		{"a bit below the deck", lead, func(s *State) { s.locations.planes[0] |= 1 }, P2},
+		{"a bit above the deck", lead, func(s *State) { s.locations.planes[2] |= 1 << 63 }, P2},
+		{"an invalid card is played", trick, func(s *State) { s.locations.played |= 1 << 60 }, P2},
+		{"a card that is not dealt is played", dealing, func(s *State) { s.locations.played |= nthCard(s.locations.undealt(), 0) }, P2},
+		{"a card dealt to an unknown seat", dealing, func(s *State) { s.locations.move(nthCard(s.locations.undealt(), 0), 5) }, P2},
 
-		{"a card is missing", lead, func(s *State) { s.table.move(nthCard(s.table.hand(1), 0), -1) }, P3},
-		{"a card in the wrong hand", lead, func(s *State) { s.table.move(nthCard(s.table.hand(1), 0), 2) }, P3},
-		{"a card in the wrong hand after the exchange", lead2, func(s *State) { s.table.move(nthCard(s.table.hand(3), 5), 0) }, P3},
-		{"a played card at the wrong seat", trick, func(s *State) { s.table.move(nthCard(s.table.shown(1), 0), 2) }, P3},
-		{"a played card at an unknown seat", between, func(s *State) { s.table.move(nthCard(s.table.shown(1), 0), 5) }, P3},
-		{"a hand that is not dealt yet", dealing, func(s *State) { s.table.move(nthCard(s.table.undealt(), 0), 3) }, P3},
-		{"a card played in the deal", dealing, func(s *State) { s.table.played |= nthCard(s.table.hand(0), 0) }, P3},
-		{"a card played in the exchange", returning, func(s *State) { s.table.played |= nthCard(s.table.hand(0), 0) }, P3},
+		{"a card is missing", lead, func(s *State) { s.locations.move(nthCard(s.locations.hand(1), 0), -1) }, P3},
+		{"a card in the wrong hand", lead, func(s *State) { s.locations.move(nthCard(s.locations.hand(1), 0), 2) }, P3},
+		{"a card in the wrong hand after the exchange", lead2, func(s *State) { s.locations.move(nthCard(s.locations.hand(3), 5), 0) }, P3},
+		{"a played card at the wrong seat", trick, func(s *State) { s.locations.move(nthCard(s.locations.shown(1), 0), 2) }, P3},
+		{"a played card at an unknown seat", between, func(s *State) { s.locations.move(nthCard(s.locations.shown(1), 0), 5) }, P3},
+		{"a hand that is not dealt yet", dealing, func(s *State) { s.locations.move(nthCard(s.locations.undealt(), 0), 3) }, P3},
+		{"a card played in the deal", dealing, func(s *State) { s.locations.played |= nthCard(s.locations.hand(0), 0) }, P3},
+		{"a card played in the exchange", returning, func(s *State) { s.locations.played |= nthCard(s.locations.hand(0), 0) }, P3},
 		{"one hand more is dealt", dealing, func(s *State) { s.dealt++ }, P3},
 		{"one hand less is dealt", dealing, func(s *State) { s.dealt-- }, P3},
 		{"the deal counter reaches the number of players", dealing, func(s *State) { s.dealt = 4 }, P3},
@@ -137,19 +137,19 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 			s.phase, s.dealt, s.active, s.turn = Dealing, 4, 0, 0
 		}, P3},
 		{"hands are dealt in a trick", trick, func(s *State) { s.dealt = 1 }, P3},
-		{"cards before the first deal", initial, func(s *State) { s.table.move(cards.Deck&(1<<17-1), 0) }, P3},
+		{"cards before the first deal", initial, func(s *State) { s.locations.move(cards.Deck&(1<<17-1), 0) }, P3},
 
 		{"the wrong first leader", lead, func(s *State) { s.turn = 1 }, P4},
 		{"the wrong first leader in round 2", lead2, func(s *State) { s.turn = (s.turn + 1) % 4 }, P5},
 		{"a different leader option", lead2, func(s *State) { s.leader = LeaderPresident - s.leader&1 }, P5},
 
 		{"a set of two ranks", trick, func(s *State) {
-			s.top |= nthCard(s.table.shown(s.owner)&^laneOf(s.top), 0)
+			s.top |= nthCard(s.locations.shown(s.owner)&^laneOf(s.top), 0)
 		}, P7},
-		{"a top set that is still in the hand", trick, func(s *State) { s.top = nthCard(s.table.hand(s.owner), 0) }, P7},
+		{"a top set that is still in the hand", trick, func(s *State) { s.top = nthCard(s.locations.hand(s.owner), 0) }, P7},
 		{"a top set with the wrong owner", trick, func(s *State) { s.owner = firstSeatNotIn(*s, bit(s.owner), bit(s.turn), s.passed) }, P7},
 		{"a top set with an invalid card", trick, func(s *State) { s.top |= 1 }, P7},
-		{"a set before the first play", lead, func(s *State) { s.top = nthCard(s.table.hand(3), 0); s.owner = 3 }, P7},
+		{"a set before the first play", lead, func(s *State) { s.top = nthCard(s.locations.hand(3), 0); s.owner = 3 }, P7},
 
 		{"the turn of the owner", trick, func(s *State) { s.turn = s.owner }, P8},
 		{"the turn of a seat that has passed", trick, func(s *State) { s.turn = s.passed.next(0) }, P8},
@@ -197,7 +197,7 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		}, P17},
 
 		{"the round continues with fewer than two seats", lead, func(s *State) {
-			s.table.played = cards.Deck &^ s.table.hand(0)
+			s.locations.played = cards.Deck &^ s.locations.hand(0)
 			s.active, s.places = 1, Places{}.with(1, 1).with(2, 2).with(3, 3)
 		}, P18},
 		{"a round that ended without a last place", between, func(s *State) {
@@ -205,14 +205,14 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 		}, P18},
 		{"a round that ended without places", over, func(s *State) { s.places = Places{} }, P18},
 		{"a second seat has cards left", between, func(s *State) {
-			s.table.played &^= nthCard(s.table.shown(s.places.At(2)), 0)
+			s.locations.played &^= nthCard(s.locations.shown(s.places.At(2)), 0)
 		}, P18},
-		{"no cards left", between, func(s *State) { s.table.played = cards.Deck }, P18},
+		{"no cards left", between, func(s *State) { s.locations.played = cards.Deck }, P18},
 		{"beats has an extra card", trick, func(s *State) { s.beats |= s.top }, P8},
 		{"beats lacks a card", trick, func(s *State) { s.beats &= s.beats - 1 }, P8},
 		{"beats is empty on a lead", lead, func(s *State) { s.beats = 0 }, P8},
 		{"beats is set after the round", between, func(s *State) { s.beats = cards.Deck }, P8},
-		{"a set after the round", between, func(s *State) { s.top = nthCard(s.table.shown(1), 0); s.owner = 1 }, P18},
+		{"a set after the round", between, func(s *State) { s.top = nthCard(s.locations.shown(1), 0); s.owner = 1 }, P18},
 		{"a pass in the exchange", returning, func(s *State) { s.passed = 1 }, P18},
 		{"a turn in the deal", dealing, func(s *State) { s.turn = 1 }, P18},
 		{"an owner after the end", over, func(s *State) { s.owner = 2 }, P18},
@@ -260,20 +260,20 @@ func TestValidate_NamesTheInvariant(t *testing.T) {
 			// The best card of the giver and the worst of its gifts change places.
 			gift := s.exchange.gift(s.pairs()[0])
 			worst := cards.SetOf(gift.Lowest())
-			kept := s.table.hand(giver(*s)) &^ s.exchange.returned(s.pairs()[0]) &^ gift
+			kept := s.locations.hand(giver(*s)) &^ s.exchange.returned(s.pairs()[0]) &^ gift
 			other := cards.SetOf(kept.Highest())
-			s.table.move(worst, giver(*s))
-			s.table.move(other, taker(*s))
+			s.locations.move(worst, giver(*s))
+			s.locations.move(other, taker(*s))
 			storeCards(&s.exchange.gifts, s.pairs()[0], gift&^worst|other)
 		}, P23},
 
 		{"a gift that is not with the taker", lead2, func(s *State) {
-			gift, other := nthCard(s.exchange.gift(s.pairs()[0]), 0), nthCard(s.table.hand(s.previous.At(2)), 0)
-			s.table.move(gift, s.previous.At(2))
-			s.table.move(other, taker(*s))
+			gift, other := nthCard(s.exchange.gift(s.pairs()[0]), 0), nthCard(s.locations.hand(s.previous.At(2)), 0)
+			s.locations.move(gift, s.previous.At(2))
+			s.locations.move(other, taker(*s))
 		}, P24},
 		{"a return that is not with the giver", lead2, func(s *State) {
-			s.exchange.returns[2] = s.table.hand(taker(*s)).Lowest()
+			s.exchange.returns[2] = s.locations.hand(taker(*s)).Lowest()
 		}, P24},
 		{"a return is due in the first round", lead, func(s *State) { s.owes = 1 }, P24},
 		{"a return is due in a trick", trick, func(s *State) { s.owes = 1 }, P24},
@@ -307,7 +307,7 @@ func TestValidate_NothingIsLegalInAnUnknownPhase(t *testing.T) {
 		if s.phase = Phase(n); s.phase >= Dealing && s.phase <= Over {
 			continue
 		}
-		for _, a := range []Action{Deal(1, s.table.undealt()), Play(0, s.table.hand(0)), Pass(0), Return(0, 0), {}} {
+		for _, a := range []Action{Deal(1, s.locations.undealt()), Play(0, s.locations.hand(0)), Pass(0), Return(0, 0), {}} {
 			require.Equal(t, error(ErrInvalid), s.Check(a), "phase %d, %v", n, a)
 		}
 	}
@@ -395,7 +395,7 @@ func TestValidate_EveryBit(t *testing.T) {
 func TestValidate_PointsOfTheRounds(t *testing.T) {
 	orders := [][3]uint16{{1, 2, 3}, {1, 3, 2}, {2, 1, 3}, {2, 3, 1}, {3, 1, 2}, {3, 2, 1}}
 	randomMatch(t, rand.New(rand.NewPCG(7, 8)), Rules{Players: 3, Rounds: 5}, true, func(s State) {
-		if !s.betweenRounds() && (s.phase != Playing || s.table.played != 0) {
+		if !s.betweenRounds() && (s.phase != Playing || s.locations.played != 0) {
 			return // the start and the end of each round are enough
 		}
 		var known [3]uint16 // from the rounds whose places are in the state

@@ -15,7 +15,7 @@ import (
 type View struct {
 	progress
 	board
-	open     table // only the cards that were played
+	open     locations // only the cards that were played
 	hand     cards.Set
 	gift     cards.Set // the giver's cards in the exchange, if the viewer is the giver or the taker
 	returned cards.Set // the cards that the taker returned
@@ -33,14 +33,14 @@ func (s State) View(seat cards.Seat) View { // P26, P27
 			points: s.points, places: s.places, previous: s.previous, rounds: s.rounds, round: s.round,
 			players: s.players, leader: s.leader, revolution: s.revolution, dealt: s.dealt, house: s.house,
 		},
-		open: s.table.open(),
+		open: s.locations.open(),
 		seat: cards.Spectator,
 	}
 	for other := range cards.Seat(s.players) {
-		v.counts[other] = uint8(s.table.hand(other).Len())
+		v.counts[other] = uint8(s.locations.hand(other).Len())
 	}
 	if s.isPlayer(seat) {
-		v.seat, v.hand = seat, s.table.hand(seat)
+		v.seat, v.hand = seat, s.locations.hand(seat)
 		if p, ok := s.pairOf(seat); ok {
 			v.gift, v.returned = s.exchange.gift(p), s.exchange.returned(p)
 		}
@@ -141,7 +141,7 @@ func (v View) AppendDistinct(dst []Action) []Action { return v.ownState().Append
 // ownState returns a State in which only the viewer holds cards. The viewer has the same legal actions there as in the
 // real state, and no result can depend on another hand.
 func (v View) ownState() State {
-	s := State{progress: v.progress, board: v.board, table: v.open}
-	s.table.move(v.hand, v.seat)
+	s := State{progress: v.progress, board: v.board, locations: v.open}
+	s.locations.move(v.hand, v.seat)
 	return s
 }

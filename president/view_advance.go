@@ -75,8 +75,8 @@ func (v View) simulateDeal(deal Observation, following []Observation) (State, []
 		// Distribute the new hand along with the others, then take it back to deal it.
 		v.counts[deal.Seat] = uint8(size)
 		s = v.determinize(holds, giver)
-		hand = s.table.hand(deal.Seat)
-		s.table.move(hand, -1)
+		hand = s.locations.hand(deal.Seat)
+		s.locations.move(hand, -1)
 	} else if hand == 0 {
 		hand = lowest(cards.Deck, size)
 	}
@@ -87,7 +87,7 @@ func (v View) simulateDeal(deal Observation, following []Observation) (State, []
 // determinize returns a state with view v in which each seat holds the given cards, or the zero State if they do not
 // fit. The weakest seat gets the lowest of the remaining cards, so that it has none above its gift (P22).
 func (v View) determinize(holds [MaxPlayers]cards.Set, weakest cards.Seat) State {
-	s, free := State{progress: v.progress, board: v.board, table: v.open}, v.Unseen()
+	s, free := State{progress: v.progress, board: v.board, locations: v.open}, v.Unseen()
 	if p, ok := v.pairOf(v.seat); ok {
 		storeCards(&s.exchange.gifts, p, v.gift)
 		storeCards(&s.exchange.returns, p, v.returned)
@@ -103,7 +103,7 @@ func (v View) determinize(holds [MaxPlayers]cards.Set, weakest cards.Seat) State
 	for i := range cards.Seat(v.players) {
 		seat := (max(weakest, 0) + i) % cards.Seat(v.players)
 		rest := lowest(free, v.Count(seat)-holds[seat].Len())
-		s.table.move(holds[seat]|rest, seat)
+		s.locations.move(holds[seat]|rest, seat)
 		free &^= rest
 	}
 	return s

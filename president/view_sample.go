@@ -16,12 +16,12 @@ import (
 //
 // With a nil pick, every call returns the same State, so a search sees only one guess at the hidden cards.
 func (v View) Sample(pick func(n int) int) State {
-	s := State{progress: v.progress, board: v.board, table: v.open}
+	s := State{progress: v.progress, board: v.board, locations: v.open}
 	unseen := v.Unseen()
 	var need [MaxPlayers]int
 	for seat := range cards.Seat(v.players) {
 		known := v.Known(seat)
-		s.table.move(known, seat)
+		s.locations.move(known, seat)
 		need[seat] = v.Count(seat) - known.Len()
 	}
 	if v.previous.Len() == 0 || v.dealt > 0 {
@@ -47,7 +47,7 @@ func (v View) Sample(pick func(n int) int) State {
 			unseen &^= dealt
 			gift := best(dealt, p.size)
 			storeCards(&s.exchange.gifts, p, gift)
-			s.table.move(gift, p.taker)
+			s.locations.move(gift, p.taker)
 			need[p.giver] = 0
 			need[p.taker] -= p.size
 		}
@@ -85,7 +85,7 @@ func (s *State) fill(from cards.Set, need [MaxPlayers]int, pick func(n int) int)
 			deck[i] = deck[last]
 			deck = deck[:last]
 		}
-		s.table.move(hand, seat)
+		s.locations.move(hand, seat)
 		moved |= hand
 	}
 	return moved
@@ -94,7 +94,7 @@ func (s *State) fill(from cards.Set, need [MaxPlayers]int, pick func(n int) int)
 // sampleExchange chooses uniformly among the gifts and returns that are consistent with the cards that a pair holds or
 // has played. At least one exists: the giver may have given its best cards and received them back.
 func (s *State) sampleExchange(p pair, pick func(n int) int) {
-	giverCards, takerCards := s.table.dealtTo(p.giver), s.table.dealtTo(p.taker)
+	giverCards, takerCards := s.locations.dealtTo(p.giver), s.locations.dealtTo(p.taker)
 	gifts := func(returned cards.Set) cards.Set { // the cards that the gift may contain
 		kept := giverCards &^ returned
 		return (takerCards | returned) &^ bitsBelow(int(kept.Highest())+1) // P22
