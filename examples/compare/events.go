@@ -58,8 +58,9 @@ func observations[E event[K, O], K eventKind, O json.Marshaler](last *[]E, newOb
 
 // checkFields panics unless got agrees with want in every field that both have.
 func checkFields(path string, got, want fields) {
-	if want["winner"] == nil && (want["played"] != nil || want["wins"] != nil) {
-		want["winner"] = nil // CORE7 omits it in a tie
+	isRoundOrResult := want["played"] != nil || want["wins"] != nil
+	if isRoundOrResult && want["winner"] == nil {
+		want["winner"] = nil // adds the key, which CORE7 omits in a tie, so that the loop rejects an announced winner
 	}
 	for _, name := range slices.Sorted(maps.Keys(want)) {
 		value, given := got[name]

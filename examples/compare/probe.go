@@ -118,7 +118,7 @@ func (t *probeTable) handle(p probe) president.Action {
 // that no handle's name is a prefix of another's.
 func nthHandle(n int) president.Action {
 	const unusedSeat = 100
-	serial := cards.Set(n) << cards.Deck.Lowest()
+	serial := cards.Set(n) << cards.Deck.Lowest() // n in binary, above the bits of a Set that are not cards
 	return president.Deal(unusedSeat, serial.With(cards.Deck.Highest()))
 }
 

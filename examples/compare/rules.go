@@ -136,7 +136,7 @@ func substitute(wanted string, supported []string) string {
 	distance := func(value string) uint {
 		m, _ := strconv.Atoi(value)
 		if m < n {
-			return math.MaxUint - uint(m)
+			return math.MaxUint - uint(m) // smaller values rank after all others, the largest of them first
 		}
 		return uint(m - n)
 	}

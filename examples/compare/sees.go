@@ -86,7 +86,8 @@ func cardsIn(value any) (seen seenCards) {
 }
 
 // A card within a longer string must be a word in the usual case. Hyphens join words, as in an ID. A single spade does not
-// count, because "6s" and "As" are English words too.
+// count, because "6s" and "As" are English words too. The text opener=3c is a separator, because its 3c is an option's
+// value and not a card that was shown. For the same reason, cardsIn skips the field opener.
 var (
 	separators = regexp.MustCompile(`opener=3c|[\s.,:;=!?'"()\[\]/>]`)
 	cardsWord  = regexp.MustCompile(`^((10|[2-9VDRAJQK])[cdhs♣♦♥♠]\x{fe0f}?)+$`)

@@ -35,6 +35,11 @@ type part struct {
 	Deals int    `json:"deals"`
 }
 
+// overlaps reports whether two parts have a deal in common. It subtracts, because From+Deals can overflow.
+func (p part) overlaps(other part) bool {
+	return p.Seed == other.Seed && p.From-other.From < other.Deals && other.From-p.From < p.Deals
+}
+
 func (c settings) check() error {
 	switch n := len(c.Levels); {
 	case c.Game != "president" && c.Game != "core7":
@@ -85,6 +90,7 @@ func read(path string) (r record, err error) {
 		return r, err
 	}
 	field := missingField(r, data)
+	// An invalid setting is reported before a missing field, but check would mistake missing rules for zero rounds.
 	if err := r.check(); err != nil && field != "rules" {
 		return r, err
 	}
@@ -143,7 +149,7 @@ func (r record) merge(o record) (record, error) {
 	}
 	for _, a := range r.Parts {
 		for _, b := range o.Parts {
-			if a.Seed == b.Seed && a.From-b.From < b.Deals && b.From-a.From < a.Deals {
+			if a.overlaps(b) {
 				return r, fmt.Errorf("cannot merge: deal %d of seed %d is in an earlier file too", max(a.From, b.From), a.Seed)
 			}
 		}

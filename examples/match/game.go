@@ -229,18 +229,25 @@ func (g *typedGame[S, V, A, E, O]) Action(document []byte) (Action, error) {
 	var a A
 	var err error
 	text, hasNotation := any(&a).(encoding.TextUnmarshaler)
-	if hasNotation && isNotation(document) {
+	startsWithDigit := isNotation(document)
+	if hasNotation && startsWithDigit {
 		err = text.UnmarshalText(document)
 	} else {
 		a, err = unmarshal[A](document, "Action")
 	}
-	switch {
-	case err == nil:
+	if err == nil {
 		return a, nil
-	case !hasNotation && isNotation(document) && len(bytes.Trim(document, "0123456789.")) > 0: // not a JSON number
+	}
+	// A game's notation need not start with a seat number, so anything but a JSON object gets a second try.
+	if hasNotation && !startsWithDigit && !isJSON(document) {
+		if textErr := text.UnmarshalText(document); textErr == nil {
+			return a, nil
+		}
+	}
+	// Improve the error for notation that was sent to a game without a parser for it.
+	isNumber := len(bytes.Trim(document, "0123456789.")) == 0
+	if !hasNotation && startsWithDigit && !isNumber {
 		err = &causedError{&cards.ParseError{Code: cards.CodeSyntax, Msg: "this game does not supply Action.UnmarshalText; send JSON"}, err}
-	case hasNotation && !isNotation(document) && !isJSON(document) && text.UnmarshalText(document) == nil: // notation without a leading seat number
-		return a, nil
 	}
 	return nil, err
 }

@@ -102,7 +102,8 @@ func (l *look[S, V, A, E, O]) RuleTexts(lang narrate.Language) []narrate.RuleTex
 
 // since returns the observations starting at index from.
 func (l *look[S, V, A, E, O]) since(from int) []O {
-	return l.past[min(max(from-l.observed+len(l.past), 0), len(l.past)):]
+	first := l.observed - len(l.past) // the index of the oldest observation that is kept
+	return l.past[min(max(from-first, 0), len(l.past)):]
 }
 
 func (l *look[S, V, A, E, O]) Observations(from int) []Document {

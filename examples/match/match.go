@@ -127,7 +127,7 @@ func (m *match[S, V, A, E, O]) Look(seat cards.Seat) Look {
 func (m *match[S, V, A, E, O]) Terminate(t cards.Termination) error { return m.host().Terminate(t) }
 
 func (m *match[S, V, A, E, O]) Undo(n int) error {
-	made := m.host().Made(0)
+	made := m.host().Made(0) // an undo that changes anything raises every seat's sequence number
 	err := m.host().Undo(n)
 	m.undone = m.undone || m.host().Made(0) != made
 	return err
@@ -162,7 +162,8 @@ func (m *match[S, V, A, E, O]) Apply(actions ...Action) error {
 	if err == nil {
 		_, err = m.host().Apply(list...)
 	} else if len(list) > 0 {
-		_, _, err = state.Apply(list[len(list)-1]) // Apply gives a more detailed error than Next, which try uses
+		illegal := list[len(list)-1]
+		_, _, err = state.Apply(illegal) // only for its error, which is more detailed than that of Next in dryRun
 	}
 	return err
 }

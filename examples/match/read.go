@@ -62,18 +62,30 @@ func explainWrapping(document []byte, err error) error {
 	case len(before) == 0:
 	case string(bytes.TrimSpace(before)) == "[":
 		msg = "this is an array of records, not one record: read it with package archive, or take one element"
-	case before[0] != '[' && before[0] != '{' || bytes.IndexByte(before, '"') < 0:
+	case !looksLikeTagOrJSON(before):
 		msg = "unexpected text before the record: remove any title, comment or Markdown fence"
 	case isJSON(text[len(before):]):
 		msg = "the record is inside another JSON value: pass the record alone"
 	} // otherwise the first tag is mistyped, as err says
-	if value := bytes.TrimLeft(text, "[ \t\r\n"); msg == "" && bytes.HasPrefix(value, []byte(`"`)) && bytes.Contains(value, []byte(`\"`)) {
+	if msg == "" && isQuotedRecord(text) {
 		msg = "this is a JSON string, not a record: decode the string first"
 	}
 	if msg == "" {
 		return err
 	}
 	return cards.ParseError{Offset: start, Code: p.Code, Msg: msg}.In(string(document))
+}
+
+// looksLikeTagOrJSON reports whether text, which must not be empty, starts with [ or { and contains a quotation mark.
+func looksLikeTagOrJSON(text []byte) bool {
+	return (text[0] == '[' || text[0] == '{') && bytes.IndexByte(text, '"') >= 0
+}
+
+// isQuotedRecord reports whether text starts with a JSON string, possibly in an array, and has escaped quotation marks,
+// as an encoded record would.
+func isQuotedRecord(text []byte) bool {
+	value := bytes.TrimLeft(text, "[ \t\r\n")
+	return bytes.HasPrefix(value, []byte(`"`)) && bytes.Contains(value, []byte(`\"`))
 }
 
 // firstRecord returns the offset of the first Game tag or JSON object with a game field, or 0 if there is none. Package
@@ -206,6 +218,7 @@ func newParseFault(g Game, record []byte, err error) *Fault {
 		return nil
 	}
 	at := min(parseErr.Offset, len(record)-1) // an unexpected end belongs to the last action
+	// The bad action's number is the count of those that start at or before the error; len(record) is only an upper bound.
 	number := sort.Search(len(record), func(n int) bool { return offsetOf(record, n+1) > at })
 	fault := newFault(g, record, max(number, 1), nil, err)
 	if i := bytes.Index(record[fault.Offset:max(fault.Offset, at+1)], []byte(" [")); i > 0 {

@@ -36,10 +36,17 @@ func (m *match[S, V, A, E, O]) Comments() cards.Comments {
 }
 
 func (m *match[S, V, A, E, O]) SetComment(action int, text string) error {
-	if g := m.game; text != "" && g.Write != nil && g.WithComments(g.Write(m.loaded().start, cards.Tags{}, nil), nil) == nil {
+	if text != "" && m.game.Write != nil && !m.storesComments() {
 		return cannotStore(commentsPart)
 	}
 	return m.host().SetComment(action, text)
+}
+
+// storesComments reports whether the game's records can contain comments. WithComments returns nil for any record of a
+// type that cannot, so an empty one is enough to ask.
+func (m *match[S, V, A, E, O]) storesComments() bool {
+	empty := m.game.Write(m.loaded().start, cards.Tags{}, nil)
+	return m.game.WithComments(empty, nil) != nil
 }
 
 const commentsPart = "comments without Definition.WithComments"

@@ -1,8 +1,6 @@
 package main
 
 import (
-	"strings"
-
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/match"
 )
@@ -38,35 +36,4 @@ func follow(m match.Match, seat cards.Seat, w watcher) func() (shown bool) {
 	}
 	update()
 	return update
-}
-
-// newGenericDemo returns a generic demo for a game without a dedicated screen. It uses the game's own narration.
-func newGenericDemo(s *screen, g match.Game) demo {
-	words := presidentWordsIn[s.lang].words
-	words.title = strings.Replace(words.title, "President", g.Name(), 1)
-	return demo{
-		game: g.Name(), title: g.Name(), words: &words,
-		start: func() (match.Match, error) { return g.New(0, nil) },
-		watch: func(v viewer) watcher { return narrationWatcher{v} },
-	}
-}
-
-// narrationWatcher is a watcher that prints only narration.
-type narrationWatcher struct{ viewer }
-
-func (narrationWatcher) introduce() {}
-func (narrationWatcher) flush()     {}
-func (narrationWatcher) board()     {}
-
-func (w narrationWatcher) update(me match.Look, from int) bool {
-	for _, sentence := range me.Sentences(from, w.lang, w.names...) {
-		w.paragraph("  ", "", phrase{text: sentence})
-	}
-	return false
-}
-
-func (w narrationWatcher) series(_ int, firstPlaces []int) {
-	for seat, name := range w.contestants() {
-		w.printLine("  %s %d", name, firstPlaces[seat])
-	}
 }

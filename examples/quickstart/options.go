@@ -77,7 +77,7 @@ func parseOptions(args []string, help io.Writer) (options, error) {
 	flags.IntVar(&o.matches, "matches", 1, "play `N` matches of each game")
 	flags.TextVar(&o.lang, "lang", narrate.English, "language: `en|th`")
 	flags.Func("seat", "the `seat` to watch from: 0 to 5, or spectator (default 0)", func(text string) (err error) {
-		o.seat, err = parseViewer(text)
+		o.seat, err = ruleflags.ParseViewer(text)
 		return err
 	})
 	flags.Func("bots", "comma-separated bot `levels` in seat order (random, easy, normal, hard, expert); a short list repeats, and CORE7 uses the first two (default: no bots, all choices are random)", func(text string) (err error) {
@@ -219,14 +219,4 @@ func (o options) checkSeat(game string, players int) error {
 func isBool(text string) bool {
 	_, err := strconv.ParseBool(text)
 	return err == nil
-}
-
-// parseViewer parses the value of -seat.
-func parseViewer(text string) (cards.Seat, error) {
-	for seat := cards.Spectator; seat < president.MaxPlayers; seat++ {
-		if text == seat.String() {
-			return seat, nil
-		}
-	}
-	return 0, errors.New("want 0 to 5 or spectator")
 }

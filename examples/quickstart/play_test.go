@@ -123,6 +123,37 @@ func TestSeriesCountMatches(t *testing.T) {
 	require.True(t, strings.HasSuffix(text, want), want)
 }
 
+// newGenericDemo returns a generic demo for a game without a dedicated screen. It uses the game's own narration.
+func newGenericDemo(s *screen, g match.Game) demo {
+	words := presidentWordsIn[s.lang].words
+	words.title = strings.Replace(words.title, "President", g.Name(), 1)
+	return demo{
+		game: g.Name(), title: g.Name(), words: &words,
+		start: func() (match.Match, error) { return g.New(0, nil) },
+		watch: func(v viewer) watcher { return narrationWatcher{v} },
+	}
+}
+
+// narrationWatcher is a watcher that prints only narration.
+type narrationWatcher struct{ viewer }
+
+func (narrationWatcher) introduce() {}
+func (narrationWatcher) flush()     {}
+func (narrationWatcher) board()     {}
+
+func (w narrationWatcher) update(me match.Look, from int) bool {
+	for _, sentence := range me.Sentences(from, w.lang, w.names...) {
+		w.paragraph("  ", "", phrase{text: sentence})
+	}
+	return false
+}
+
+func (w narrationWatcher) series(_ int, firstPlaces []int) {
+	for seat, name := range w.contestants() {
+		w.printLine("  %s %d", name, firstPlaces[seat])
+	}
+}
+
 // TestGameWithoutDedicatedScreen plays a game that has no dedicated screen.
 func TestGameWithoutDedicatedScreen(t *testing.T) {
 	var out bytes.Buffer

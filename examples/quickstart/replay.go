@@ -29,7 +29,7 @@ func replay(s *screen, o options, stderr io.Writer) error {
 	return err
 }
 
-// show narrates a recorded match.
+// show narrates a recorded match of CORE7 or President.
 func show(s *screen, o options, m match.Match) error {
 	start := m.At(0) // a Look at m itself would build the observations of the whole match
 	var d demo
@@ -38,8 +38,6 @@ func show(s *screen, o options, m match.Match) error {
 		d = newCore7Demo(s, v.Rules())
 	case president.View:
 		d = newPresidentDemo(s, v.Rules())
-	default:
-		d = newGenericDemo(s, m.Game())
 	}
 	if err := o.checkSeat(d.title, m.Players()); err != nil {
 		return err

@@ -55,7 +55,7 @@ func runAnalyse(ctx context.Context, c *console, args []string) error {
 }
 
 // decision is the analysis of one action.
-type decision struct { // the action's number in the record, from 1
+type decision struct {
 	Action int        `json:"action"` // its number in the record, from 1
 	Round  int        `json:"round"`
 	Seat   cards.Seat `json:"seat"`

@@ -58,7 +58,7 @@ func runLeague(ctx context.Context, c *console, args []string) error {
 	if err := o.check(false); err != nil {
 		return err
 	}
-	if err := checkFiles(o.plot); err != nil {
+	if err := checkFile(o.plot); err != nil {
 		return err
 	}
 	switch {

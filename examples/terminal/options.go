@@ -119,13 +119,11 @@ func parsePace(text string) (time.Duration, error) {
 func (o *options) viewpointFlag(flags *flag.FlagSet, usage string) {
 	o.seat = cards.Spectator
 	flags.Func("seat", usage, func(text string) error {
-		for seat := cards.Spectator; seat < president.MaxPlayers; seat++ {
-			if text == seat.String() {
-				o.seat, o.seatSet = seat, true
-				return nil
-			}
+		seat, err := ruleflags.ParseViewer(text)
+		if err == nil {
+			o.seat, o.seatSet = seat, true
 		}
-		return errors.New("want 0 to 5 or spectator")
+		return err
 	})
 }
 
@@ -270,15 +268,13 @@ func (o *options) checkName() error {
 // maxName is the maximum length of a player's name, in characters.
 const maxName = 20
 
-// checkFiles returns a usage error if a non-empty path is not writable.
-func checkFiles(paths ...string) error {
-	for _, path := range paths {
-		if path == "" {
-			continue
-		}
-		if err := records.Writable(path); err != nil {
-			return usageErrorf("%s cannot be written: %w", path, withoutPath(err))
-		}
+// checkFile returns a usage error if a non-empty path is not writable.
+func checkFile(path string) error {
+	if path == "" {
+		return nil
+	}
+	if err := records.Writable(path); err != nil {
+		return usageErrorf("%s cannot be written: %w", path, withoutPath(err))
 	}
 	return nil
 }

@@ -236,13 +236,15 @@ func (p *player) hintLines(rows int) []string {
 	}
 	title, width := p.hint.Line(pen, p.hint.Title), p.width-1
 	rows = max(rows-1, 0)
-	// All rows of a hint are equally wide.
-	if room := rows * max(width/(pen.Width(list[0])+2), 1); room < len(list) {
+	const gap = 2                  // between columns, as in Pen.Columns
+	rowWidth := pen.Width(list[0]) // all rows of a hint are equally wide
+	columns := max(width/(rowWidth+gap), 1)
+	if capacity := rows * columns; capacity < len(list) {
 		// The count of omitted choices replaces the last row, unless that is the best choice.
-		shown := max(room-1, min(room, 1))
+		shown := max(capacity-1, min(capacity, 1))
 		more := fmt.Sprintf(p.words().HintMore, len(list)-shown)
 		list = append(list[:shown], more)
-		if room < 2 {
+		if capacity < 2 {
 			title = more + "  " + title
 		}
 	}

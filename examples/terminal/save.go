@@ -34,7 +34,7 @@ func (o *options) checkSave() error {
 			return usageErrorf("cannot create %s: %w: choose a file with -save", filepath.Dir(o.save), withoutPath(err))
 		}
 	}
-	return checkFiles(o.save)
+	return checkFile(o.save)
 }
 
 // openSave locks the save file, or a numbered alternative if it is in use.

@@ -27,7 +27,7 @@ func runWatch(ctx context.Context, c *console, args []string) error {
 	if err := o.check(false); err != nil {
 		return err
 	}
-	if err := checkFiles(o.save); err != nil {
+	if err := checkFile(o.save); err != nil {
 		return err
 	}
 	if o.save != "" {

@@ -1,4 +1,5 @@
 // Package ruleflags defines the command-line flags that select the rules, for the quickstart and the terminal.
+// It also parses their -seat flag.
 package ruleflags
 
 import (
@@ -121,4 +122,14 @@ func CheckPresident(r president.Rules) error {
 		return fmt.Errorf("-rounds %d: want 1 to 1000 rounds", r.Rounds)
 	}
 	return err
+}
+
+// ParseViewer parses the value of -seat.
+func ParseViewer(text string) (cards.Seat, error) {
+	for seat := cards.Spectator; seat < president.MaxPlayers; seat++ {
+		if text == seat.String() {
+			return seat, nil
+		}
+	}
+	return 0, errors.New("want 0 to 5 or spectator")
 }

@@ -77,13 +77,6 @@ func (b Core7) player(l Look, seat cards.Seat) []string {
 	return []string{line, " " + b.Pen.Fit(w.Hand, core7LabelWidth-1) + b.hand(l, seat)}
 }
 
-func (b Core7) count(n int) string {
-	if n == 1 {
-		return fmt.Sprintf(b.words().Card1, n)
-	}
-	return fmt.Sprintf(b.words().CardN, n)
-}
-
 // ownView returns a seat's own view, and whether the viewer has access to it.
 func (b Core7) ownView(l Look, seat cards.Seat) (core7.View, bool) {
 	if int(seat) < len(l.Open) {
@@ -123,7 +116,10 @@ const chipWidth = 7
 
 // chip draws a card on one line.
 func (b Core7) chip(c core7.Color) string {
-	return b.Pen.Ink(core7Ink(c), b.Pen.Center(b.words().Short[(c&7)%(core7.NumColors+1)], chipWidth)) // in range even if c is invalid
+	if !c.Valid() {
+		c = 0 // its name is "?"
+	}
+	return b.Pen.Ink(core7Ink(c), b.Pen.Center(b.words().Short[c], chipWidth))
 }
 
 func core7Ink(c core7.Color) paint.Ink {

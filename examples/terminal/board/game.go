@@ -3,6 +3,7 @@ package board
 import (
 	"context"
 	"errors"
+	"fmt"
 	"strings"
 
 	"github.com/cardverse/rules/cards"
@@ -85,6 +86,14 @@ type Style struct {
 }
 
 func (s *Style) words() *words.Words { return words.In(s.Lang) }
+
+// count returns a number of cards in words.
+func (s *Style) count(n int) string {
+	if n == 1 {
+		return fmt.Sprintf(s.words().Card1, n)
+	}
+	return fmt.Sprintf(s.words().CardN, n)
+}
 
 // Name returns the name of a player.
 func (s *Style) Name(seat cards.Seat) string { return s.Lang.Player(seat, s.Names...) }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/match"
+	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/examples/terminal/paint"
 	"github.com/cardverse/rules/examples/terminal/words"
 	"github.com/cardverse/rules/president"
@@ -85,12 +86,8 @@ func (b President) player(l Look, seat cards.Seat, width int) string {
 		role = b.Lang.Role(r)
 	}
 	n := v.Count(seat)
-	count := fmt.Sprintf(w.CardN, n)
-	if n == 1 {
-		count = fmt.Sprintf(w.Card1, n)
-	}
 	barWidth := presidentColumns[3] - 1
-	return mark + name + b.row(presidentColumns[1:], b.Pen.Ink(paint.Quiet, b.kind(seat)), count,
+	return mark + name + b.row(presidentColumns[1:], b.Pen.Ink(paint.Quiet, b.kind(seat)), b.count(n),
 		b.Pen.Ink(paint.HiddenCard, strings.Repeat("▮", min(n, barWidth))), state, role) + fmt.Sprintf(w.Points, v.Points(seat))
 }
 
@@ -98,7 +95,7 @@ func (b President) player(l Look, seat cards.Seat, width int) string {
 func (b President) cards(set cards.Set) string {
 	var list []string
 	for c := range set.All() {
-		list = append(list, b.Pen.Ink(suitInk(c), face(c)))
+		list = append(list, b.Pen.Ink(suitInk(c), narrate.Card(c)))
 	}
 	return strings.Join(list, " ")
 }
@@ -114,7 +111,7 @@ func (b President) table(v president.View) []string {
 	}
 	var list []paint.FanCard
 	for c := range top.All() {
-		list = append(list, paint.FanCard{Face: face(c), Ink: suitInk(c)})
+		list = append(list, paint.FanCard{Face: narrate.Card(c), Ink: suitInk(c)})
 	}
 	lines := b.Pen.Fan(list)
 	for i := range lines {
@@ -130,11 +127,6 @@ func (b President) table(v president.View) []string {
 	return lines
 }
 
-// face returns a card's rank and suit symbol.
-func face(c cards.Card) string {
-	return c.Rank().String() + [...]string{cards.Clubs: "♣", cards.Diamonds: "♦", cards.Hearts: "♥", cards.Spades: "♠"}[c.Suit()]
-}
-
 func suitInk(c cards.Card) paint.Ink {
 	if c.Suit() == cards.Hearts || c.Suit() == cards.Diamonds {
 		return paint.RedSuit
@@ -146,7 +138,7 @@ func suitInk(c cards.Card) paint.Ink {
 func (b President) Hand(v match.View) []string {
 	var list []paint.FanCard
 	for c := range v.(president.View).Hand().All() {
-		list = append(list, paint.FanCard{Face: face(c), Ink: suitInk(c)})
+		list = append(list, paint.FanCard{Face: narrate.Card(c), Ink: suitInk(c)})
 	}
 	lines := b.Pen.Fan(list)
 	for i := range lines {

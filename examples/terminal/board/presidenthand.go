@@ -6,6 +6,7 @@ import (
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/match"
+	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/examples/terminal/paint"
 	"github.com/cardverse/rules/president"
 )
@@ -93,10 +94,9 @@ func (p *presidentPicker) Choice() (match.Action, bool) {
 		return legal[0], true
 	}
 	set := p.view.Hand().OfRank(list[p.cursor].Rank())
-	if top, _ := p.view.Top(); top != 0 && set.Len() >= top.Len() {
-		for set.Len() > top.Len() {
-			set = set.Without(set.Highest())
-		}
+	top, _ := p.view.Top()
+	for top != 0 && set.Len() > top.Len() {
+		set = set.Without(set.Highest())
 	}
 	return president.Play(seat, set), true
 }
@@ -149,7 +149,7 @@ func (p *presidentPicker) Draw() []string {
 	legal := p.playable()
 	var list []paint.FanCard
 	for i, c := range p.cards() {
-		f := paint.FanCard{Face: face(c), Ink: suitInk(c), Raised: p.raised.Has(c)}
+		f := paint.FanCard{Face: narrate.Card(c), Ink: suitInk(c), Raised: p.raised.Has(c)}
 		if legal.Has(c) {
 			f.Sign = "·"
 		} else {

@@ -92,7 +92,10 @@ func (t *Tape) restore(step int) match.Match {
 // Show seeks to a step, clamped to the range of the tape.
 func (t *Tape) Show(step int) {
 	step = min(max(step, 0), t.End())
-	if step < t.current || step > t.restoredAt+3*snapshotInterval {
+	// This bounds the observations that shown keeps. A restore leaves the step less than two intervals past restoredAt,
+	// so a third allows a whole interval of steps forward before the next one.
+	const maxReplayed = 3 * snapshotInterval
+	if step < t.current || step > t.restoredAt+maxReplayed {
 		// Start one snapshot earlier than necessary, so that Seen can return the preceding steps.
 		t.restoredAt = max(step/snapshotInterval-1, 0) * snapshotInterval
 		t.shown, t.current = t.restore(t.restoredAt), t.restoredAt

@@ -23,8 +23,11 @@ const ranks = "3456789TVDRA2"
 // takeCards returns one card for each rank in text, chosen from those not in taken, and adds them to taken.
 func takeCards(text string, taken *cards.Set) (set cards.Set, err error) {
 	for _, letter := range text {
-		free := cards.Deck.OfRank(cards.Three+cards.Rank(max(strings.IndexRune(ranks, letter), 0))) &^ *taken
-		if free == 0 || !strings.ContainsRune(ranks, letter) {
+		var free cards.Set
+		if i := strings.IndexRune(ranks, letter); i >= 0 {
+			free = cards.Deck.OfRank(cards.Three+cards.Rank(i)) &^ *taken
+		}
+		if free == 0 {
 			return 0, fmt.Errorf("parse cards %q: want ranks from %s, at most four of each per puzzle", text, ranks)
 		}
 		set = set.With(free.Lowest())
@@ -178,7 +181,8 @@ func (s solver) line(st president.State, a president.Action) string {
 }
 
 // solve returns the continuation of each move, best first, and the search effort. It returns no lines if the endgame
-// is unsuitable as a puzzle.
+// is unsuitable as a puzzle, which needs at least three choices, of which exactly one wins, a solution of at least five
+// moves in which the opponent plays a card, and a tempting mistake.
 func (e endgame) solve() (lines []string, effort int) {
 	st, err := e.state()
 	if err != nil || len(st.AppendDistinct(nil, 0)) < 3 {
@@ -189,7 +193,7 @@ func (e endgame) solve() (lines []string, effort int) {
 	}
 	s := solver{}
 	actions, outcomes := s.choices(st)
-	if !outcomes[0].wins || outcomes[1].wins || outcomes[0].moves < 5 {
+	if outcomes[0].moves < 5 {
 		return nil, 0
 	}
 	tempting := false // whether some losing move is refuted by only one of the opponent's replies
@@ -202,7 +206,8 @@ func (e endgame) solve() (lines []string, effort int) {
 			tempting = tempting || len(replies) > 1 && !replies[1].wins
 		}
 	}
-	if !tempting || !strings.ContainsAny(opponentMoves(lines[0]), ranks) {
+	opponentOnlyPasses := !strings.ContainsAny(opponentMoves(lines[0]), ranks)
+	if !tempting || opponentOnlyPasses {
 		return nil, 0
 	}
 	return lines, effort
