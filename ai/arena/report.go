@@ -173,10 +173,10 @@ func (r Report) Difference(a, b int) (mean, width float64) {
 	x, y := r.Lines[a], r.Lines[b]
 	// In each deal, n times a's points minus m times b's points is an integer.
 	times := func(factor float64, sum int) float64 { return float64(factor * float64(sum)) } // never fused with an addition
-	mean, width = r.average(
-		times(n, x.Points)-times(m, y.Points),
-		times(n*n, at(x.Products, a))-times(2*m*n, at(x.Products, b))+times(m*m, at(y.Products, b)),
-	)
+	sum := times(n, x.Points) - times(m, y.Points)
+	// The square of that integer expands to n²a² - 2mnab + m²b², and Products contains the sums of a², ab and b² over deals.
+	squares := times(n*n, at(x.Products, a)) - times(2*m*n, at(x.Products, b)) + times(m*m, at(y.Products, b))
+	mean, width = r.average(sum, squares)
 	return mean / (m * n), width / (m * n)
 }
 
