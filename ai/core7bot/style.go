@@ -54,6 +54,8 @@ func (p style) moves(v core7.View) []exploit.Share {
 		case v.Phase() == core7.Choosing:
 			share.Weight = p.handWeight(share.Action.Hand())
 		case c == core7.Gray:
+			// The weights of the colors add up to playable[colored]*held[colored]. Gray needs the same factor, so that
+			// the odds are playable[gray] to playable[colored].
 			share.Weight = int64(playable[gray] * held[colored])
 		default: // each colored card is equally likely
 			share.Weight = int64(playable[colored] * hand.Count(c))
@@ -73,14 +75,21 @@ func (p style) handWeight(hand core7.Hand) int64 {
 		}
 		return 0
 	}
-	ways, n := int64(1), int64(0)
+	n, ways := orderings(hand)
+	return p.randomColors[n] * ways
+}
+
+// orderings returns the number of colored cards in a hand, and the number of their distinct orders: the multinomial
+// coefficient n! / (red! green! blue!).
+func orderings(hand core7.Hand) (n int, ways int64) {
+	ways = 1
 	for c := core7.Red; c <= core7.Blue; c++ {
-		for k := range int64(hand.Count(c)) {
+		for k := range hand.Count(c) {
 			n++
-			ways = ways * n / (k + 1)
+			ways = ways * int64(n) / int64(k+1)
 		}
 	}
-	return p.randomColors[int(n)] * ways
+	return n, ways
 }
 
 // Cards are classified as gray or colored.
@@ -112,16 +121,18 @@ func (p style) playable(v core7.View, held [2]int) [2]int {
 	if v.Count(own) > v.Count(other) || p.savesGray && !decided {
 		n[gray]--
 	}
-	switch {
-	case n == [2]int{}:
-		n[gray] = 1
-	case !p.delaysColors || decided || n[gray] == 0 || n[colored] == 0:
-	case v.Hand().Len() == core7.HandSize:
-		n = [2]int{1, 1}
-	default:
-		n = [2]int{gray: 2, colored: 1}
+	if n == [2]int{} {
+		return [2]int{gray: 1}
 	}
-	return n
+	isDelaying := p.delaysColors && !decided && n[gray] > 0 && n[colored] > 0
+	if !isDelaying {
+		return n
+	}
+	// These are fixed odds rather than numbers of cards.
+	if v.Hand().Len() == core7.HandSize {
+		return [2]int{gray: 1, colored: 1}
+	}
+	return [2]int{gray: 2, colored: 1}
 }
 
 // winsByTies reports whether a hand is sure to win, because it can tie each of the opponent's cards with a gray and
