@@ -129,11 +129,10 @@ func callWithCombinations(t T, pool argumentPool, name string, function func() r
 	}
 	random := rand.New(rand.NewPCG(1, 2))
 	for n := range min(total, maxCalls) {
-		for i, list := range choices {
-			if total > maxCalls {
-				n = random.IntN(len(list))
-			}
-			args[i], n = freshReader(list[n%len(list)]), n/len(list)
+		if total > maxCalls {
+			randomCombination(args, choices, random)
+		} else {
+			nthCombination(args, choices, n)
 		}
 		if recovered := call(function(), args); recovered != nil {
 			list := make([]string, len(args))
@@ -143,6 +142,21 @@ func callWithCombinations(t T, pool argumentPool, name string, function func() r
 			t.Fatalf("%s panics with (%s): %v", name, strings.Join(list, ", "), recovered)
 			return
 		}
+	}
+}
+
+// nthCombination sets args to combination n of the choices. It reads n as a mixed-radix number with one digit per parameter.
+func nthCombination(args []reflect.Value, choices [][]reflect.Value, n int) {
+	for i, list := range choices {
+		args[i] = freshReader(list[n%len(list)])
+		n /= len(list)
+	}
+}
+
+// randomCombination sets each of args to a random one of its choices.
+func randomCombination(args []reflect.Value, choices [][]reflect.Value, random *rand.Rand) {
+	for i, list := range choices {
+		args[i] = freshReader(list[random.IntN(len(list))])
 	}
 }
 
@@ -169,31 +183,40 @@ func call(function reflect.Value, args []reflect.Value) (recovered any) {
 		results = function.Call(args)
 	}
 	for _, out := range results {
-		for _, limit := range []int{1, 1000} {
-			n := 0
-			switch kind := out.Type(); {
-			case out.Kind() != reflect.Func || out.IsNil():
-			case kind.CanSeq():
-				for range out.Seq() {
-					n++
-					if n == limit {
-						break
-					}
-				}
-			case kind.CanSeq2():
-				for range out.Seq2() {
-					n++
-					if n == limit {
-						break
-					}
-				}
-			}
-			if n == 1000 {
-				panic(fmt.Sprint("iterator did not stop within 1000 elements: ", out.Type()))
-			}
+		drain(out, 1) // an iterator must be able to stop early
+		if drain(out, maxElements) == maxElements {
+			panic(fmt.Sprintf("iterator did not stop within %d elements: %v", maxElements, out.Type()))
 		}
 	}
 	return nil
+}
+
+// maxElements is the number of elements at which an iterator counts as endless.
+const maxElements = 1000
+
+// drain reads up to limit elements from v, if it is an iterator, and returns their number.
+func drain(v reflect.Value, limit int) int {
+	if v.Kind() != reflect.Func || v.IsNil() {
+		return 0
+	}
+	n := 0
+	switch {
+	case v.Type().CanSeq():
+		for range v.Seq() {
+			n++
+			if n == limit {
+				break
+			}
+		}
+	case v.Type().CanSeq2():
+		for range v.Seq2() {
+			n++
+			if n == limit {
+				break
+			}
+		}
+	}
+	return n
 }
 
 // Uncalled lists the exported functions, and the exported types with exported methods, of the package in folder that

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -131,7 +130,9 @@ func (c *Conformance[S, V, A, E, O]) Cases(
 			raw := compact(t, vector)
 			var decoded caseJSON
 			decodeStrict(t, raw, &decoded)
-			if again := compact(t, c.compute(t, decoded, decoded.Before.hasLongLegalList(c.Long))); string(again) != string(raw) {
+			// The JSON does not store Case.Whole, so infer it from a long list in the position before the action.
+			whole := decoded.Before.hasLongLegalList(c.Long)
+			if again := compact(t, c.compute(t, decoded, whole)); string(again) != string(raw) {
 				t.Fatalf("%s: recomputed from its JSON, got\n%s\nwant\n%s", vector.Name, again, raw)
 			}
 			list = append(list, raw)
@@ -252,7 +253,7 @@ func (c *Conformance[S, V, A, E, O]) position(t T, s S, players int, model Model
 	for _, viewer := range (Match[S, A]{Players: players}).Viewers() {
 		v := s.View(viewer)
 		legal := v.AppendLegal(nil)
-		if !reflect.DeepEqual(append([]A{}, legal...), append([]A{}, model.Legal(viewer)...)) {
+		if !slices.Equal(legal, model.Legal(viewer)) {
 			t.Fatalf("at %s seat %v has legal actions %v, but the model has %v", p.Notation, viewer, legal, model.Legal(viewer))
 		}
 		if c.Long > 0 && len(legal) >= c.Long && !whole {

@@ -1,7 +1,6 @@
 package gametest
 
 import (
-	"errors"
 	"fmt"
 	"go/ast"
 	"go/constant"
@@ -40,7 +39,7 @@ func Constants(t T, folder string) string {
 		t.Fatalf("no Go package in %s", folder)
 		return ""
 	}
-	list, err := listConstants(set, files, noImporter{}) // loading imports is slow, and most constants need none
+	list, err := listConstants(set, files, nil) // loading imports is slow, and most constants need none
 	if err != nil {
 		list, err = listConstants(set, files, importer.ForCompiler(set, "gc", exportDataIn(folder)))
 	}
@@ -51,6 +50,7 @@ func Constants(t T, folder string) string {
 }
 
 // listConstants formats the exported constants of a package. It ignores type errors that affect none of them.
+// If imports is nil, every import fails.
 func listConstants(set *token.FileSet, files []*ast.File, imports types.Importer) (string, error) {
 	config := types.Config{IgnoreFuncBodies: true, Importer: imports, Error: func(error) {}}
 	pkg, err := config.Check("", set, files, nil)
@@ -83,8 +83,3 @@ func exportDataIn(folder string) importer.Lookup {
 		return os.Open(strings.TrimSpace(string(file)))
 	}
 }
-
-// noImporter is an importer that loads no packages.
-type noImporter struct{}
-
-func (noImporter) Import(path string) (*types.Package, error) { return nil, errors.New(path) }

@@ -145,7 +145,7 @@ func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
 			return fmt.Sprintf("View(%v).Seat() = %v", seat, view.Seat())
 		case s.Pending().Has(seat) != (len(list) > 0):
 			return fmt.Sprintf("seat %v has %d legal actions; pending: %v", seat, len(list), s.Pending())
-		case model != nil && !reflect.DeepEqual(append([]A{}, model.Legal(seat)...), append([]A{}, list...)):
+		case model != nil && !slices.Equal(model.Legal(seat), list):
 			return fmt.Sprintf("seat %v has legal actions %v, but the model has %v", seat, list, model.Legal(seat))
 		}
 		for _, a := range list {

@@ -18,11 +18,12 @@ func (g Game[S, V, A, E, O]) Playthrough(t T, m Match[S, A]) string {
 	s := m.Start
 	for i := 0; ; i++ {
 		fmt.Fprintf(&out, "\n## %d\n%s\n", i, g.Notation(s))
-		for _, viewer := range m.Viewers() {
-			if due := s.Pending(); due.Len() == 1 && due.First() != cards.Chance {
-				break
+		due := s.Pending()
+		onePlayerToAct := due.Len() == 1 && due.First() != cards.Chance
+		if !onePlayerToAct {
+			for _, viewer := range m.Viewers() {
+				fmt.Fprintf(&out, "view of %v: %v\n", viewer, s.View(viewer))
 			}
-			fmt.Fprintf(&out, "view of %v: %v\n", viewer, s.View(viewer))
 		}
 		for _, viewer := range m.Viewers() {
 			if legal := s.View(viewer).AppendLegal(nil); len(legal) > 0 {

@@ -119,6 +119,14 @@ func (r Readers) refusedBetween(t T, name, before, after string, code cards.Code
 	r.Try(t, name, before+after)
 }
 
+// mustAccept asserts that good is accepted and passes the checks of [Readers.Try].
+func (r Readers) mustAccept(t T, name, good string) {
+	t.Helper()
+	if !r.Try(t, name, good) {
+		t.Fatalf("%s %s is refused", name, good)
+	}
+}
+
 // Flaws maps error codes to edits that should cause them. Each pair is a
 // substring that occurs exactly once in the input, and its replacement, marked
 // with ^ as for [Readers.Refused].
@@ -127,9 +135,7 @@ type Flaws map[cards.Code][][2]string
 // Flaws asserts that good is accepted, and that each flaw causes it to be rejected.
 func (r Readers) Flaws(t T, name, good string, flaws Flaws) {
 	t.Helper()
-	if !r.Try(t, name, good) {
-		t.Fatalf("%s %s is refused", name, good)
-	}
+	r.mustAccept(t, name, good)
 	for code, list := range flaws {
 		for _, change := range list {
 			if strings.Count(good, change[0]) != 1 {
@@ -180,7 +186,7 @@ func (r Readers) Stored(t T, file string) {
 	for line := range strings.Lines(strings.TrimPrefix(string(data), byteOrderMark)) {
 		name, document := r.cutStoredLine(line)
 		if r["json "+name] != nil {
-			r.Flaws(t, "json "+name, document, nil)
+			r.mustAccept(t, "json "+name, document)
 		}
 	}
 }
@@ -208,7 +214,7 @@ func (r Readers) cutStoredLine(line string) (name, document string) {
 func (r Readers) NearMisses(t T, name string, inputs ...string) {
 	t.Helper()
 	for _, good := range inputs {
-		r.Flaws(t, name, good, nil)
+		r.mustAccept(t, name, good)
 		if strings.HasPrefix(name, "json ") {
 			r.Strict(t, name, good)
 		}
@@ -260,8 +266,13 @@ func (r Readers) Linear(t T, name string, inputs ...string) {
 			runtime.ReadMemStats(&after)
 			return after.TotalAlloc - before.TotalAlloc
 		}
-		const n = 1 << 18
-		if once, twice := allocated(n), allocated(2*n); twice > 3*once+(1<<16) || once > 1000*n {
+		const (
+			n          = 1 << 18
+			maxGrowth  = 3        // the factor by which doubling the input may increase the allocation
+			slack      = 64 << 10 // bytes allowed beyond that
+			maxPerByte = 1000     // bytes allocated for each byte of input
+		)
+		if once, twice := allocated(n), allocated(2*n); twice > maxGrowth*once+slack || once > maxPerByte*n {
 			t.Fatalf("%s %s takes %d bytes of memory for %d, and %d for twice as many", name, marked, once, n, twice)
 		}
 	}

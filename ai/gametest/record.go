@@ -349,9 +349,7 @@ func isReplayError(err error, index int, why error) bool {
 
 // overwrite modifies a slice up to its capacity, to expose aliasing.
 func overwrite[X any](list []X) {
-	list = list[:cap(list)]
-	slices.Reverse(list)
-	clear(list)
+	clear(list[:cap(list)])
 }
 
 // overwriteTags overwrites every slice in tags.

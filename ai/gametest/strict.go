@@ -86,8 +86,10 @@ func (r Readers) injectFieldErrors(t T, name, good string, v value) {
 	if other, ok := inOtherCase(quoted); ok {
 		r.refusedBetween(t, name, before, other+good[v.name+len(quoted):], cards.CodeMember)
 	}
+	// Renamed to "?name", an optional field is reported as unknown at its name, and a required one as missing after the
+	// end of its object.
 	renamed, after := `"?`+good[v.name+1:v.containerEnd], good[v.containerEnd:]
-	if optional := r.Try(t, name, v.removedFrom(good)); optional {
+	if isOptional := r.Try(t, name, v.removedFrom(good)); isOptional {
 		r.refusedBetween(t, name, before, renamed+after, cards.CodeMember)
 	} else {
 		r.refusedBetween(t, name, before+renamed, after, cards.CodeMissing)
@@ -135,14 +137,14 @@ func (r Readers) Sent(t T, name, good string, flaws Flaws) {
 		if strings.TrimSpace(fields) != "}" {
 			fields = "," + fields
 		}
-		r.Flaws(t, name, `{"unknown":{"a":null},"Type":[]`+fields, nil)
+		r.mustAccept(t, name, `{"unknown":{"a":null},"Type":[]`+fields)
 	}
 }
 
 // injectErrors injects the errors that every parser must reject, and returns all values of the document.
 func (r Readers) injectErrors(t T, name, good string) []value {
 	t.Helper()
-	r.Flaws(t, name, good, nil)
+	r.mustAccept(t, name, good)
 	text := good
 	if rest, ok := strings.CutPrefix(good, byteOrderMark); ok { // encoding/json rejects it; spaces preserve the offsets
 		text = strings.Repeat(" ", len(byteOrderMark)) + rest
