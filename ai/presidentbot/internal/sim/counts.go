@@ -53,6 +53,8 @@ func (c Counts) Of(rank uint8) uint8 { return uint8(c>>laneOf(rank)) & laneMask 
 
 // Flip reverses the rank order.
 func (c Counts) Flip() Counts {
+	// Reversing the bytes and swapping the halves of each moves lane r to lane 15-r. The last shift moves it to 14-r,
+	// the flipped rank.
 	x := bits.ReverseBytes64(uint64(c))
 	return Counts(((x&0x0f0f_0f0f_0f0f_0f0f)<<4 | (x>>4)&0x0f0f_0f0f_0f0f_0f0f) >> 4)
 }
@@ -105,7 +107,10 @@ func (c Counts) atLeast(n uint8) Counts {
 }
 
 // exactly returns the ranks that have n cards, for n from 1 to 4.
-func (c Counts) exactly(n uint8) Counts { return oneOfEach &^ (c ^ Counts(n)*oneOfEach).ranks() }
+func (c Counts) exactly(n uint8) Counts {
+	differences := c ^ (Counts(n) * oneOfEach) // a lane is zero exactly if its rank has n cards
+	return oneOfEach &^ differences.ranks()
+}
 
 // numRanks returns the number of ranks in a set of ranks.
 func (c Counts) numRanks() int { return bits.OnesCount64(uint64(c)) }

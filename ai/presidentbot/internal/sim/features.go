@@ -85,7 +85,8 @@ func opponentFeature(order int, passed bool, handSize uint8) Feature {
 }
 
 const (
-	stages       = 3 * 2
+	sizeClasses  = 3 // hands of up to 4 cards, up to 8, and more
+	stages       = 2 * sizeClasses
 	exchangeKind = (president.MaxPlayers - 1) * stages
 	// Kinds is the number of kinds of positions, each of which has its own output weights. The exchange is one kind.
 	Kinds   = exchangeKind + 1
@@ -96,7 +97,7 @@ const (
 // class of the acting hand, and whether an opponent has three cards or fewer.
 func kindOf(activeSeats int, handSize, shortestOpponent uint8) int {
 	sizeClass := bit(handSize > 4) + bit(handSize > 8)
-	return (activeSeats-2)*stages + bit(shortestOpponent <= 3)*3 + sizeClass
+	return (activeSeats-2)*stages + bit(shortestOpponent <= 3)*sizeClasses + sizeClass
 }
 
 // kindFeature describes the kind of position.

@@ -61,7 +61,9 @@ func (n *Net) output(l Lanes, kind int) int {
 func reluDot(x uint64, out *[4]int16) int {
 	const signs = 0x8000_8000_8000_8000
 	x += signs // a lane's top bit is now set if it is not negative
-	x &= ((x & signs) >> 15) * 0x7fff
+	// keep is 0x7fff in those lanes and 0 in the negative ones, so it both removes the added bit and applies the ReLU.
+	keep := ((x & signs) >> 15) * 0x7fff
+	x &= keep
 	return int(x&0x7fff)*int(out[0]) + int((x>>16)&0x7fff)*int(out[1]) + int((x>>32)&0x7fff)*int(out[2]) +
 		int(x>>48)*int(out[3])
 }

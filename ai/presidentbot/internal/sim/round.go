@@ -69,7 +69,8 @@ func (m Move) Flip() Move {
 // cards returns the cards that m plays.
 func (m Move) cards() Counts { return cardsOf(m.Rank, m.N) }
 
-// Moves is a buffer for the moves of one decision.
+// Moves is a buffer for the moves of one decision. Its length is an upper bound: one move for each card of the deck, and
+// a pass.
 type Moves [53]Move
 
 // List stores the acting seat's moves in list and returns their number. Sets are in ascending order of rank, then size,

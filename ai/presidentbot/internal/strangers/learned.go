@@ -54,7 +54,9 @@ func byCards(unseen sim.Counts, m sim.Move) int {
 			above += n
 		}
 	}
-	return bits.Len(uint((above*16 + unseen.Len() - 1) / max(unseen.Len(), 1)))
+	sixteenths := (above*16 + unseen.Len() - 1) / max(unseen.Len(), 1) // the share, rounded up
+	// The bit length puts 0, 1, 2 to 3, 4 to 7, 8 to 15 and 16 in the classes 0 to 5.
+	return bits.Len(uint(sixteenths))
 }
 
 // byChance classifies by the number of sets that can beat it; four unseen cards of a rank form six pairs.

@@ -102,7 +102,8 @@ func lapses(percent int) func(*sim.Round, func(int) int) sim.Move {
 	return func(r *sim.Round, pick func(int) int) sim.Move {
 		if pick(100) < percent {
 			var list sim.Moves
-			return list[:][pick(r.List(&list))]
+			moves := list[:r.List(&list)]
+			return moves[pick(len(moves))]
 		}
 		return r.Baseline()
 	}
