@@ -1,6 +1,10 @@
 package main
 
-import "github.com/cardverse/rules/ai/presidentbot/internal/sim"
+import (
+	"github.com/cardverse/rules/ai/presidentbot/internal/sim"
+	"github.com/cardverse/rules/cards"
+	"github.com/cardverse/rules/president"
+)
 
 // maxOptions is the most moves in a decision: one for each card of the largest hand.
 const maxOptions = 18
@@ -21,14 +25,44 @@ type decision struct {
 	value     [maxOptions]float32
 }
 
+// The dimensions of the critic's extra features.
+const (
+	maxOpponents = president.MaxPlayers - 1
+	groupSizes   = 4                           // 1 to 4 cards of a rank
+	groupKinds   = cards.NumRanks * groupSizes // the pairs of a rank and a size
+	groupCounts  = cards.NumRanks + 1          // 0 to 13 ranks in a hand
+)
+
 // The critic's extra features. Each block has a part for each opponent who holds cards, in turn order.
 const (
-	handAt      = sim.Width               // a rank in the hand, and its count
-	groupsAt    = handAt + 5*52           // the number of ranks in the hand
-	styleAt     = groupsAt + 5*14         // how the opponent plays
-	replyAt     = styleAt + 5*int(styles) // whether it has passed, and its best reply to the set to beat after the move
-	criticWidth = replyAt + 5*2*sim.NumReplies
+	handAt      = sim.Width
+	groupsAt    = handAt + maxOpponents*groupKinds
+	styleAt     = groupsAt + maxOpponents*groupCounts
+	replyAt     = styleAt + maxOpponents*int(styles)
+	criticWidth = replyAt + maxOpponents*2*sim.NumReplies
 )
+
+// handFeature describes a rank in an opponent's hand, and its number of cards.
+func handFeature(opponent int, rank, n uint8) int32 {
+	return int32(handAt + groupKinds*opponent + groupSizes*int(rank-1) + int(n) - 1)
+}
+
+// groupsFeature describes the number of ranks in an opponent's hand.
+func groupsFeature(opponent, groups int) int32 {
+	return int32(groupsAt + groupCounts*opponent + groups)
+}
+
+// styleFeature describes how an opponent plays.
+func styleFeature(opponent int, s style) int32 { return int32(styleAt + int(styles)*opponent + int(s)) }
+
+// replyFeature describes whether an opponent has passed, and its best reply to the set to beat after the move.
+func replyFeature(opponent int, passed bool, reply sim.Reply) int32 {
+	row := 2 * opponent
+	if passed {
+		row++
+	}
+	return int32(replyAt + row*sim.NumReplies + int(reply))
+}
 
 // prepare lists the acting seat's options. If the move is forced, there is only one.
 func (d *decision) prepare(t *table, moves []sim.Move) {
@@ -52,6 +86,8 @@ func (d *decision) prepare(t *table, moves []sim.Move) {
 			forced, forcedScore = m, certain
 		}
 	}
+	// The best override is played if it is positive (going out, or a sure win). A negative one (a penalty) is played only
+	// if every move has one.
 	if forcedScore > 0 || d.n == 0 {
 		d.moves[0], d.n = forced, 1
 	}
@@ -118,19 +154,15 @@ func (t *table) addHands(in *inputs, flipped bool, value float32) {
 	t.opponents(flipped, func(i int, seat uint8, hand sim.Counts) {
 		groups := 0
 		for rank, n := range hand.Groups() {
-			in.terms = append(in.terms, term{int32(handAt + 52*i + 4*int(rank-1) + int(n) - 1), value})
+			in.terms = append(in.terms, term{handFeature(i, rank, n), value})
 			groups++
 		}
-		in.terms = append(in.terms, term{int32(groupsAt + 14*i + groups), value}, term{int32(styleAt + int(styles)*i + int(t.styles[seat])), value})
+		in.terms = append(in.terms, term{groupsFeature(i, groups), value}, term{styleFeature(i, t.styles[seat]), value})
 	})
 }
 
 func (t *table) addReplies(in *inputs, flipped bool, top sim.Move) {
 	t.opponents(flipped, func(i int, seat uint8, hand sim.Counts) {
-		row := 2 * i
-		if t.Passed.Has(seat) {
-			row++
-		}
-		in.terms = append(in.terms, term{int32(replyAt + row*sim.NumReplies + int(t.Reply(hand, top))), 1})
+		in.terms = append(in.terms, term{replyFeature(i, t.Passed.Has(seat), t.Reply(hand, top)), 1})
 	})
 }

@@ -13,10 +13,17 @@ type layer struct {
 	rate, decay           float64
 }
 
+// weightDecay is AdamW's decay of the weights in each step, as a multiple of the learning rate.
+const weightDecay = 0.015
+
 // newLayer returns a layer of which only the first units columns are in use.
 func newLayer(random *rand.Rand, rows, units int, spread, rate float64) *layer {
 	matrix := func() []vector { return make([]vector, rows) }
-	l := &layer{matrix(), matrix(), matrix(), [workers][]vector{matrix(), matrix()}, rate, 0.015}
+	l := &layer{
+		weights: matrix(), mean: matrix(), square: matrix(),
+		gradient: [workers][]vector{matrix(), matrix()},
+		rate:     rate, decay: weightDecay,
+	}
 	for i := range rows * units {
 		l.weights[i/units][i%units] = float32(spread * random.NormFloat64())
 	}

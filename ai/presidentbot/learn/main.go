@@ -37,7 +37,9 @@ func run(seed uint64, passes, rounds int, out string) error {
 	if passes < 1 || rounds < 1 || rounds > math.MaxInt>>passes {
 		return errors.New("-passes and -rounds must be positive, and their total must fit in an int")
 	}
-	weights := train(seed, (rounds<<passes)-rounds, os.Stderr).encode()
+	// The passes are trained as one run, whose length is rounds + 2*rounds + 4*rounds + ..., with a term for each pass.
+	totalRounds := (rounds << passes) - rounds
+	weights := train(seed, totalRounds, os.Stderr).encode()
 	if out != "" {
 		return os.WriteFile(out, weights, 0o644)
 	}

@@ -31,6 +31,9 @@ type activations struct {
 	logit, chance [maxOptions]float32
 }
 
+// relu sets the negative elements of v to zero, by gating v with itself.
+func relu(v *vector) { kernel.gate(v, v, v, 1) }
+
 // forward computes the probability of each option from the public inputs.
 func (a *actor) forward(d *decision, x *activations, s *scratch) {
 	kernel.gather(&x.out, &s.zero, a.out.weights, d.output[:])
@@ -39,7 +42,7 @@ func (a *actor) forward(d *decision, x *activations, s *scratch) {
 	for i := range d.n {
 		h, o := &x.hidden[i], &d.options[i]
 		kernel.gather(h, &s.sum, a.in.weights, o.terms[:o.public])
-		kernel.gate(h, h, h, 1)
+		relu(h)
 		x.logit[i] = kernel.dot(h, &x.out)
 	}
 	top, total := slices.Max(x.logit[:d.n]), float32(0)
@@ -136,11 +139,12 @@ func (c *critic) forward(d *decision, s *scratch) {
 			kernel.gather(&s.sum, &s.first[half], l.weights, d.options[i].terms)
 			for j, value := range &s.sum {
 				x.active[n] = term{int32(half*len(s.sum) + j), value}
-				n += int(^math.Float32bits(value) >> 31) // a branch here would be unpredictable
+				// Add 1 if the sign bit is clear, which keeps the term unless it is negative. A branch would be unpredictable.
+				n += int(^math.Float32bits(value) >> 31)
 			}
 		}
 		kernel.gather(&x.second, &s.zero, c.middle.weights, x.active[:n])
-		kernel.gate(&x.second, &x.second, &x.second, 1)
+		relu(&x.second)
 		x.n, d.value[i] = n, d.par+kernel.dot(&x.second, &d.criticOut)
 	}
 }

@@ -32,6 +32,9 @@ type table struct {
 
 func oneOf[T any](random *rand.Rand, choices ...T) T { return choices[random.IntN(len(choices))] }
 
+// between returns a random number from low to high, inclusive.
+func between(random *rand.Rand, low, high int) int { return low + random.IntN(high-low+1) }
+
 // newTable returns a training table. Half have the default rules, and two in five are pure self-play.
 func newTable(random *rand.Rand) (t table) {
 	rules := president.Default(oneOf(random, 4, 4, 4, 6))
@@ -56,10 +59,11 @@ func newTable(random *rand.Rand) (t table) {
 	if random.IntN(5) >= 2 {
 		for seat := range t.Players {
 			t.styles[seat] = oneOf(random, learner, learner, learner, biased, biased, biased, saver, saver, baseline, easy)
+			// The biases are added to the baseline's scores, which are thousandths of a point.
 			b := &t.biases[seat]
-			b.pass = random.IntN(241) - 120
-			b.size = random.IntN(101) - 40
-			b.rank = random.IntN(31) - 15
+			b.pass = between(random, -120, 120) // for a pass
+			b.size = between(random, -40, 60)   // for each card after the first
+			b.rank = between(random, -15, 15)   // for each rank above the middle one, number 7
 		}
 		t.styles[random.IntN(rules.Players)] = learner
 	}

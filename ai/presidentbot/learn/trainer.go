@@ -139,6 +139,8 @@ func (w *worker) learn(d *decision, target, temperature float32) float32 {
 	for i, p := range d.actor.chance[:d.n] {
 		expected, meanLogit = expected+float32(p*d.value[i]), meanLogit+float32(p*d.actor.logit[i])
 	}
+	// The two terms with residualGain, in the loop and after it, form a second, sampled policy gradient:
+	// residualGain*residual times 1-p for the chosen option, and times -p for the others.
 	for i, p := range d.actor.chance[:d.n] {
 		advantage := d.value[i] - expected - float32(temperature*(d.actor.logit[i]-meanLogit))
 		s.slopes[i] = term{int32(i), p * (advantage - float32(residualGain*residual))}
