@@ -39,17 +39,12 @@ func restrictedCase(restrict func(core7.Rules) core7.Rules, pick func(n int) int
 	// Weighted reservoir sampling among the candidates whose last action has a pair of effects not seen before. A pair that
 	// first appears late is probably rare, so later candidates get more weight.
 	var chosen core7.Record
-	var seen [numEffects]effects
+	var seen pairSet
 	weight, total := 4, 0
 	for range candidates {
 		r, last := playCandidate(start, random)
-		e, hasNewPair := last&^(reversedCycle|seat1First|seat0Wins|seat1Wins), false
-		for i := range seen {
-			if e&(1<<i) != 0 && e&^seen[i] != 0 {
-				seen[i], hasNewPair = seen[i]|e, true
-			}
-		}
-		if hasNewPair {
+		e := last &^ (reversedCycle | seat1First | seat0Wins | seat1Wins)
+		if hasNewPair := seen.add(e); hasNewPair {
 			weight++
 			total += weight
 			if random(total) < weight {
@@ -60,15 +55,31 @@ func restrictedCase(restrict func(core7.Rules) core7.Rules, pick func(n int) int
 	return chosen
 }
 
+// pairSet is a set of pairs of effects. Element i contains the effects that have occurred together with effect i.
+type pairSet [numEffects]effects
+
+// add adds all pairs of the effects in e, and reports whether any was new.
+func (p *pairSet) add(e effects) (hasNewPair bool) {
+	for i := range p {
+		if e&(1<<i) != 0 && e&^p[i] != 0 {
+			p[i] |= e
+			hasNewPair = true
+		}
+	}
+	return hasNewPair
+}
+
 // playCandidate picks the outcome of each round first, and then gives each seat the cards that those outcomes require.
 // It returns the match and the effects of its last action.
 func playCandidate(s core7.State, pick func(n int) int) (core7.Record, effects) {
 	r := core7.Record{Tags: core7.Tags{Finished: true}, Rules: s.Rules(), Actions: make([]core7.Action, 0, 16)}
 	var spent [core7.NumSeats][]core7.Color // in the order in which they are locked or discarded
-	for decisive := pick(5); len(spent[0]) < core7.HandSize || len(spent[1]) < core7.HandSize; {
+	// In this match, a round has a winner with a probability of 10, 30, 50, 70 or 90 percent.
+	decisiveTenths := 1 + 2*pick(5)
+	for len(spent[0]) < core7.HandSize || len(spent[1]) < core7.HandSize {
 		seat, color := pick(core7.NumSeats), colors[pick(3)]
 		played := [...][2]core7.Color{{color, color}, {color, core7.Gray}, {core7.Gray, core7.Gray}}[pick(3)]
-		if pick(10) <= 2*decisive {
+		if pick(10) < decisiveTenths {
 			played[0], played[1] = color, colors[slices.IndexFunc(colors, func(c core7.Color) bool { return r.Rules.Beats(color, c) })]
 		}
 		spent[seat], spent[1-seat] = append(spent[seat], played[0]), append(spent[1-seat], played[1])
@@ -79,12 +90,15 @@ func playCandidate(s core7.State, pick func(n int) int) (core7.Record, effects) 
 	before := s
 	for inProgress(s, r) {
 		seat := pickSeat(s.Pending(), pick)
-		a := core7.Choose(seat, core7.HandOf(spent[seat][:core7.HandSize]...))
-		switch next := spent[seat][(core7.HandSize-s.Hand(seat).Len())%core7.HandSize]; s.Phase() {
+		numSpent := core7.HandSize - s.Hand(seat).Len() // once the hand is chosen
+		var a core7.Action
+		switch s.Phase() {
+		case core7.Choosing:
+			a = core7.Choose(seat, core7.HandOf(spent[seat][:core7.HandSize]...))
 		case core7.Locking:
-			a = core7.Lock(seat, next)
+			a = core7.Lock(seat, spent[seat][numSpent])
 		case core7.Discarding:
-			a = core7.Discard(seat, next)
+			a = core7.Discard(seat, spent[seat][numSpent])
 		}
 		r.Actions = append(r.Actions, a)
 		before = s

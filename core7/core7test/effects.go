@@ -59,6 +59,7 @@ func effectsOf(before core7.State, a core7.Action, after core7.State) effects {
 	}
 	first, latest := cards.Nobody, cards.Nobody
 	round := core7.Round{Winner: cards.Nobody}
+	// The loop lags one round behind, so that round ends as the last round, and first and latest are winners of earlier ones.
 	for next := range after.Rounds() {
 		if round.Winner != cards.Nobody {
 			latest = round.Winner
@@ -77,7 +78,11 @@ func effectsOf(before core7.State, a core7.Action, after core7.State) effects {
 		e |= seat0Wins<<w | thirdWin.when(after.Wins(w) == 3) | winnerEmpty.when(empty[w]) | loserEmpty.when(empty[1-w])
 	}
 	if result, over := after.Result(); over {
-		e |= onlyTiesBefore.when(latest == cards.Nobody) | (loserWonLatest.when(latest != result.Winner) | loserWonFirst.when(first != result.Winner)).when(latest != cards.Nobody)
+		if latest == cards.Nobody {
+			e |= onlyTiesBefore
+		} else {
+			e |= loserWonLatest.when(latest != result.Winner) | loserWonFirst.when(first != result.Winner)
+		}
 		e |= fewerGraysEffect(after, result)
 	}
 	return e

@@ -39,14 +39,12 @@ func Ending(r core7.Rules, by core7.Clause, pick func(n int) int) (core7.Record,
 	if err != nil {
 		return core7.Record{Rules: r}, err
 	}
-	for _, clause := range endings {
-		if clause == by {
-			search := &search{by: by, known: map[position]bool{}}
-			first := search.pickHands(start, pick)
-			return play(start, first, pick, search.reaches), nil
-		}
+	if !slices.Contains(endings[:], by) {
+		return core7.Record{Rules: r}, ErrClause
 	}
-	return core7.Record{Rules: r}, ErrClause
+	search := &search{by: by, known: map[position]bool{}}
+	first := search.pickHands(start, pick)
+	return play(start, first, pick, search.reaches), nil
 }
 
 // Match generates a match for property-based tests, biased toward rare endings. It chooses uniformly among a [Random]
@@ -105,13 +103,10 @@ func pickSeat(seats cards.Seats, pick func(n int) int) cards.Seat {
 
 // filter keeps the actions that lead from s to a state for which accept returns true.
 func filter(list []core7.Action, s core7.State, accept func(core7.State) bool) []core7.Action {
-	kept := list[:0]
-	for _, a := range list {
-		if next, err := s.Next(a); err == nil && accept(next) {
-			kept = append(kept, a)
-		}
-	}
-	return kept
+	return slices.DeleteFunc(list, func(a core7.Action) bool {
+		next, err := s.Next(a)
+		return err != nil || !accept(next)
+	})
 }
 
 // search determines whether a match can still be decided by a given clause.
