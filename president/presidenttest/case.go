@@ -79,7 +79,7 @@ func caseRules(pick func(n int) int) president.Rules {
 	r.Reenter = pick(5) < 3
 	r.Penalty = pick(5) > 0
 	r.Equal = oneOf(pick, never, answers, answers, skips, skips, skips, skips)
-	r.Enders = oneOf(pick, 0, 0, enders[0], enders[0], enders[1], enders[2], enders[2], enders[3], enders[3], enders[4])
+	r.Enders = oneOf(pick, 0, 0, threes, threes, twos, eights, eights, eightsAndTwos, eightsAndTwos, fivesTensKings)
 	r.Exchange = oneOf(pick, two, two, two, one, one, none, none)
 	return r
 }

@@ -93,7 +93,7 @@ func TestCase_CoversEveryPair(t *testing.T) {
 	for i := range count {
 		for j, n := range count[i][:i+1] {
 			if isPossible := possible[i]&(1<<j) != 0; isPossible && n < cases*3/100 || !isPossible && n > 0 {
-				t.Errorf("%s with %s occurs in %d of %d cases; possible: %v", effectName[i], effectName[j], n, cases, isPossible)
+				t.Errorf("%s with %s occurs in %d of %d cases; possible: %v", effectTexts[1<<i].name, effectTexts[1<<j].name, n, cases, isPossible)
 			}
 		}
 	}

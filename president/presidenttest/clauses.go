@@ -14,7 +14,7 @@ func (e effects) clause(among effects, otherwise president.Clause) president.Cla
 	if e&among == 0 {
 		return otherwise
 	}
-	return effectClause[(e & among).first()]
+	return (e & among).firstText().clause
 }
 
 // handClause returns the clause by which an action changed the hands.
@@ -43,7 +43,7 @@ func turnClause(caused effects, last president.Action, s *president.State) presi
 func nextTurnClause(caused effects, r president.Rules) president.Clause {
 	for _, e := range []effects{winnerOut, equalSkips, playsEnder, clearsPasses, duringSkip, endsTrick, passHolds} {
 		if caused&e != 0 {
-			return effectClause[e.first()]
+			return effectTexts[e].clause
 		}
 	}
 	if r.Reenter {

@@ -57,8 +57,8 @@ const (
 	numEffects = iota
 )
 
-// effectName and effectClause describe each effect in vectors and reports, by the index of its bit.
-var effectName, effectClause = byIndex(map[effects]effectText{
+// effectTexts describes each effect in vectors and reports.
+var effectTexts = map[effects]effectText{
 	leads:           {"a lead", president.P7},
 	passes:          {"a pass", president.P8},
 	playsPair:       {"a pair", president.P7},
@@ -97,19 +97,15 @@ var effectName, effectClause = byIndex(map[effects]effectText{
 	tiedGift:        {"a tie among the best cards", president.P23},
 	returnsGift:     {"a returned gift", president.P24},
 	viceReturnsLast: {"the Vice-President returns last", president.P24},
-})
+}
 
 type effectText struct {
 	name   string
 	clause president.Clause
 }
 
-func byIndex(texts map[effects]effectText) (names [numEffects]string, clauses [numEffects]president.Clause) {
-	for e, text := range texts {
-		names[e.first()], clauses[e.first()] = text.name, text.clause
-	}
-	return names, clauses
-}
+// firstText returns the description of the first effect in e.
+func (e effects) firstText() effectText { return effectTexts[1<<e.first()] }
 
 // when returns e if the condition holds, and otherwise no effects.
 func (e effects) when(condition bool) effects {

@@ -126,6 +126,8 @@ func passUntilLegal(s president.State, a president.Action) (after president.Stat
 
 // removeOptions moves each option toward its default.
 func (s *shrinker) removeOptions() {
+	// startRound returns the round in which the record starts. It is a function because each change may replace s.Start.
+	startRound := func() int { return max(s.Start.Round(), 1) }
 	changes := []func(*president.Rules){
 		func(r *president.Rules) { r.Opener = president.OpenerSeat0 },
 		func(r *president.Rules) { r.Reenter = false },
@@ -136,8 +138,8 @@ func (s *shrinker) removeOptions() {
 		func(r *president.Rules) { r.Leader = president.LeaderLast },
 		func(r *president.Rules) { r.Revolution = true },
 		func(r *president.Rules) { r.Rounds = 1 },
-		func(r *president.Rules) { r.Rounds = min(r.Rounds, max(s.Start.Round()+1, 2)) },
-		func(r *president.Rules) { r.Rounds = min(r.Rounds, max(s.Start.Round(), 1)) },
+		func(r *president.Rules) { r.Rounds = min(r.Rounds, startRound()+1) },
+		func(r *president.Rules) { r.Rounds = min(r.Rounds, startRound()) },
 	}
 	for rank := range s.Start.Rules().Enders.All() {
 		changes = append(changes, func(r *president.Rules) { r.Enders &^= cards.RanksOf(rank) })

@@ -15,9 +15,15 @@ func PerftPlays(s president.State, depth int) uint64 {
 	return perft(s, depth, true, actionBuffer(depth))
 }
 
-// actionBuffer allocates one buffer for the action lists of all depths.
+// actionBuffer allocates one buffer for the action lists of all depths. Its size is an estimate: append grows a buffer
+// that is too small.
 func actionBuffer(depth int) []president.Action {
-	return make([]president.Action, 0, 100+40*min(max(depth, 0), 100))
+	const (
+		spare           = 100
+		actionsPerDepth = 40
+		maxDepth        = 100 // the largest depth to allocate for
+	)
+	return make([]president.Action, 0, spare+actionsPerDepth*min(max(depth, 0), maxDepth))
 }
 
 func perft(s president.State, depth int, distinct bool, lists []president.Action) uint64 {

@@ -38,8 +38,15 @@ func Rules(pick func(n int) int) president.Rules {
 	return r
 }
 
+// Sets of trick-ending ranks.
+var (
+	threes         = cards.RanksOf(cards.Three)
+	twos           = cards.RanksOf(cards.Two)
+	eights         = cards.RanksOf(cards.Eight)
+	eightsAndTwos  = cards.RanksOf(cards.Eight, cards.Two)
+	fivesTensKings = cards.RanksOf(cards.Five, cards.Ten, cards.King)
+	allRanks       = cards.Ranks((1 << cards.NumRanks) - 1)
+)
+
 // enders lists common choices of trick-ending ranks, and some unusual ones.
-var enders = [...]cards.Ranks{
-	cards.RanksOf(cards.Three), cards.RanksOf(cards.Two), cards.RanksOf(cards.Eight), cards.RanksOf(cards.Eight, cards.Two),
-	cards.RanksOf(cards.Five, cards.Ten, cards.King), (1 << cards.NumRanks) - 1,
-}
+var enders = [...]cards.Ranks{threes, twos, eights, eightsAndTwos, fivesTensKings, allRanks}

@@ -63,8 +63,8 @@ func (p *pairs) takeVector(r president.Record) (v vector, found bool) {
 func vectorOf(r president.Record, index int, e effects) vector {
 	var names, clauses []string
 	for ; e != 0; e &= e - 1 {
-		names = append(names, effectName[e.first()])
-		if clause := effectClause[e.first()].String(); !slices.Contains(clauses, clause) {
+		names = append(names, e.firstText().name)
+		if clause := e.firstText().clause.String(); !slices.Contains(clauses, clause) {
 			clauses = slices.Insert(clauses, 0, clause) // the later effects are the more specific ones
 		}
 	}
