@@ -1,7 +1,6 @@
 package train
 
 import (
-	"math/bits"
 	"math/rand/v2"
 
 	"github.com/cardverse/rules/president"
@@ -11,10 +10,7 @@ import (
 // baseline for benchmarks of [Matches.Step].
 func Playout(r president.Rules, actions int) {
 	random := rand.NewPCG(1, 2)
-	pick := func(n int) int {
-		k, _ := bits.Mul64(random.Uint64(), uint64(n))
-		return int(k)
-	}
+	pick := func(n int) int { return uniformBelow(random.Uint64(), n) }
 	initial, _ := president.New(r)
 	var buffer [200]president.Action
 	for s := initial; actions > 0; actions-- {

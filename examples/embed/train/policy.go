@@ -90,7 +90,7 @@ func (t *presidentTable) rebuildPasses(past []president.Observation) error {
 		switch {
 		case o.Kind == president.Played && o.Cards.Len() <= 4:
 			played |= o.Cards
-			t.size, t.rank = uint8(o.Cards.Len()), uint8(o.Cards.Lowest()>>2)-1
+			t.size, t.rank = uint8(o.Cards.Len()), rankIndex(o.Cards)
 			if t.state.Rules().Reenter { // H2
 				passed = 0
 			}

@@ -18,6 +18,12 @@ const (
 	presidentActions = returning + 4*cards.NumRanks
 )
 
+// firstCard is the number of the lowest card, and its bit in a cards.Set, whose first four bits are unused.
+const firstCard = 4
+
+// rankIndex returns the zero-based rank of a set's lowest card, or 255 for an empty set.
+func rankIndex(set cards.Set) uint8 { return uint8(set.Lowest()>>2) - 1 }
+
 // presidentFields returns the fields of an observation for n seats.
 func presidentFields(n int) []Field {
 	largestHand := uint8(18)
@@ -145,12 +151,12 @@ func (t *presidentTable) act(n int) cards.Seat {
 	case n == passing:
 		t.apply(president.Pass(t.seat))
 	case n < returning:
-		rankShift := uint(n-playing)&^3 + 4 // the position of the rank's four bits in a cards.Set
+		rankShift := uint(n-playing)&^3 + firstCard // the position of the rank's four bits in a cards.Set
 		sizeIndex := uint(n-playing) & 3
 		heldSuits := t.hand() >> rankShift & 15
 		t.apply(president.Play(t.seat, lowestSuits[heldSuits][sizeIndex]<<rankShift))
 	default:
-		t.chosen |= 1 << (n - returning + 4)
+		t.chosen |= 1 << (n - returning + firstCard)
 		t.apply(president.Return(t.seat, t.chosen))
 		if t.chosen != 0 { // apply rejected the return, because a second card is due
 			t.handBits = unaryCounts(t.hand())
@@ -165,7 +171,7 @@ func actionNumber(a president.Action) int {
 	if a.Kind() == president.KindPass {
 		return passing
 	}
-	return playing + int(a.Cards().Lowest()>>2-1)*4 + a.Cards().Len() - 1
+	return playing + int(rankIndex(a.Cards()))*4 + a.Cards().Len() - 1
 }
 
 // hand returns the acting seat's cards, excluding a card it has chosen to return.
@@ -186,7 +192,7 @@ func (t *presidentTable) apply(a president.Action) {
 	case president.KindPlay:
 		size, seat := set.Len(), &t.seats[t.seat]
 		t.played |= set
-		seat.add(seatShown+uint8(set.Lowest()>>2)-1, size)
+		seat.add(seatShown+rankIndex(set), size)
 		seat.add(seatCards, -size)
 		if seat.get(seatCards) == 0 {
 			t.cachePlacesAndRoles()
@@ -252,7 +258,7 @@ func (t *presidentTable) cacheTurn() {
 	t.handBits = unaryCounts(t.hand())
 	top, owner := t.state.Top()
 	t.size = uint8(top.Len())
-	t.rank = uint8(top.Lowest()>>2) - 1
+	t.rank = rankIndex(top)
 	t.owner = owner
 	t.reversed = 0
 	if t.state.Reversed() {
@@ -306,10 +312,10 @@ func (t *presidentTable) cacheHands() {
 
 func (t *presidentTable) legal() actionSet {
 	if t.state.Phase() == president.Returning {
-		hand := uint64(t.hand()) >> 4
+		hand := uint64(t.hand()) >> firstCard
 		return actionSet{hand << returning, hand >> (64 - returning)}
 	}
-	playableRanks := (uint64(t.state.Beats()) >> 4 & rankLowBits) * 0b1111 // all four bits of each playable rank
+	playableRanks := (uint64(t.state.Beats()) >> firstCard & rankLowBits) * 0b1111 // all four bits of each playable rank
 	playable := t.handBits & playableRanks
 	if t.size == 0 {
 		return actionSet{playable << playing, 0}
@@ -352,6 +358,8 @@ func (t *presidentTable) observe(seat cards.Seat, row []byte) {
 		}
 	}
 	n, first := int(t.players), uint8(seat)
+	// flags rotates the n seat bits so that the viewer's comes first, and expands each to a byte. The points are rotated
+	// likewise, by bytes. Each put writes eight bytes, and the following fields overwrite those after the first n.
 	flags := func(seats uint16) uint64 { return bitsToBytes[uint8((seats|seats<<n)>>first)] }
 	row = row[95:]
 	put((*[8]byte)(row), flags(turn))
@@ -361,7 +369,8 @@ func (t *presidentTable) observe(seat cards.Seat, row []byte) {
 	put((*[8]byte)(row[4*n:]), t.points>>(8*first)|t.points<<(8*(uint8(n)-first)))
 	row, declined := row[5*n:], row[21*n:]
 	for i := int(seat) - n; i < int(seat); i++ {
-		values := &t.seats[i+n&(i>>8)] // wraps around without an unpredictable branch
+		// i>>8 is all ones if i is negative and otherwise 0, so the index wraps to i+n without an unpredictable branch.
+		values := &t.seats[i+(n&(i>>8))]
 		put((*[8]byte)(row), values[0])
 		put((*[8]byte)(row[8:]), values[1])
 		put((*[8]byte)(declined), values[2])
@@ -396,7 +405,7 @@ func (t *presidentTable) playBot(ctx context.Context, level ai.Level) cards.Seat
 	}
 	seat := cards.Nobody
 	for c := range a.Cards().All() {
-		seat = t.act(returning + int(c) - 4)
+		seat = t.act(returning + int(c) - firstCard)
 	}
 	return seat
 }
@@ -489,17 +498,21 @@ const rankLowBits = 0x1_1111_1111_1111
 
 // unaryCounts returns a unary count per rank: for k cards of a rank, the lowest k of its four bits are set.
 func unaryCounts(hand cards.Set) uint64 {
-	x := uint64(hand) >> 4
+	x := uint64(hand) >> firstCard
 	some, both := (x|x>>1)&(5*rankLowBits), x&(x>>1)&(5*rankLowBits) // per pair of suits: at least one card, both cards
 	low1, low2 := some&rankLowBits, both&rankLowBits
 	high1, high2 := some>>2&rankLowBits, both>>2&rankLowBits
-	return low1 | high1 | (low2|high2|low1&high1)<<1 | (low2&high1|low1&high2)<<2 | low2&high2<<3
+	atLeastOne := low1 | high1
+	atLeastTwo := low2 | high2 | low1&high1
+	atLeastThree := low2&high1 | low1&high2
+	allFour := low2 & high2
+	return atLeastOne | atLeastTwo<<1 | atLeastThree<<2 | allFour<<3
 }
 
 // countsOf counts the cards of each rank.
 func countsOf(set cards.Set) (list rankCounts) {
 	for ; set != 0; set &= set - 1 {
-		list.add(uint8(set.Lowest()>>2)-1, 1)
+		list.add(rankIndex(set), 1)
 	}
 	return list
 }
