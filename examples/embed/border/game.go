@@ -82,14 +82,14 @@ func (b *Border) resumeRecord(r *request) match.Match {
 			record = []byte(text)
 		}
 		m, err := match.Read(record, b.games...)
-		var parseErr *cards.ParseError
-		var replayErr *match.Fault
-		switch unreadable := errors.As(err, &parseErr); {
+		parseErr, unreadable := errors.AsType[*cards.ParseError](err)
+		replayErr, isFault := errors.AsType[*match.Fault](err)
+		switch {
 		case errors.Is(err, match.ErrCut): // a truncated record can be resumed
 			return m, nil
-		case !unreadable && errors.As(err, &replayErr) && replayErr.Refused == nil: // an impossible termination
+		case !unreadable && isFault && replayErr.Refused == nil: // an impossible termination
 			err = &cards.ParseError{Code: cards.CodeState, Msg: err.Error()}
-		case replayErr != nil && !unreadable:
+		case !unreadable && isFault: // an action that the rules refused
 			err = asIllegal(err)
 		case unreadable && binary: // the binary form has no lines
 			err = &cards.ParseError{Code: parseErr.Code, Msg: parseErr.Msg}

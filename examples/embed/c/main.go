@@ -31,17 +31,26 @@ func main() {
 	prefix := flag.String("prefix", "", "install the library, header and pkg-config file under `directory`, such as ~/.local")
 	libdir := flag.String("libdir", "lib", "library `directory` for -prefix, absolute or relative to it")
 	flag.Parse()
-	err := errors.New("no destination: use -prefix DIR to install, or -out DIR to build into one directory")
-	if *out != "" { // first, so that nothing is installed if the directory is refused
-		err = build(*out)
-	}
-	if *prefix != "" && (err == nil || *out == "") {
-		err = install(*prefix, *libdir)
-	}
-	if err != nil {
+	if err := buildAndInstall(*out, *prefix, *libdir); err != nil {
 		fmt.Fprintln(os.Stderr, "c:", err)
 		os.Exit(1)
 	}
+}
+
+// buildAndInstall builds into out and installs under prefix. One of the two may be empty, which skips that step.
+func buildAndInstall(out, prefix, libdir string) error {
+	if out == "" && prefix == "" {
+		return errors.New("no destination: use -prefix DIR to install, or -out DIR to build into one directory")
+	}
+	if out != "" { // first, so that nothing is installed if the directory is refused
+		if err := build(out); err != nil {
+			return err
+		}
+	}
+	if prefix != "" {
+		return install(prefix, libdir)
+	}
+	return nil
 }
 
 // build writes the library, its header and the Python package to the directory out.

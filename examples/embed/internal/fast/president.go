@@ -52,6 +52,8 @@ func President() Game {
 // setCode encodes up to four cards of one rank, or any two cards, in 16 bits: the lowest card, the highest card and the suits
 // of the lowest rank.
 func setCode(set cards.Set) uint32 {
-	low := uint32(bits.TrailingZeros64(uint64(set))) & 63
-	return uint32(set>>(low&^3))&15<<12 | uint32(bits.Len64(uint64(set)))<<6 | low
+	lowest := uint32(bits.TrailingZeros64(uint64(set))) & 63 // 0 for an empty set
+	end := uint32(bits.Len64(uint64(set)))                   // one past the highest card
+	suits := uint32(set>>(lowest&^3)) & 15                   // the four bits of the lowest card's rank
+	return suits<<12 | end<<6 | lowest
 }

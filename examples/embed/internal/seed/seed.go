@@ -19,7 +19,9 @@ func Of(text string) (k Key) {
 		c := 'a' + byte(half)
 		for i := 0; ; i++ {
 			low ^= uint64(c)
-			carry := (low>>32*0x13b + low&0xffffffff*0x13b>>32) >> 32 // the prime is 1<<88 + 0x13b
+			// Multiply the 128-bit hash by the prime, 1<<88 + 0x13b. The carry is the high word of low*0x13b, computed
+			// from 32-bit halves, and low<<24 is the term for 1<<88.
+			carry := (low>>32*0x13b + low&0xffffffff*0x13b>>32) >> 32
 			high, low = high*0x13b+low<<24+carry, low*0x13b
 			if i == len(text) {
 				break

@@ -21,6 +21,11 @@ type look interface {
 	AdvanceView(observations []wire.Value) (match.View, error)
 }
 
+// lookMaker is a game that makes a Look from a view without parsing its JSON.
+type lookMaker interface {
+	LookOf(match.View) match.Look
+}
+
 type recentView struct {
 	look
 	json []byte // the view's canonical JSON, or nil if it has not been encoded
@@ -28,7 +33,8 @@ type recentView struct {
 
 var (
 	views [16]recentView
-	// servedGames lists the games in the same order as fastGames.
+	// servedGames lists the games in the same order as fastGames. A build with one game has it in both entries, so that
+	// it is found at its index in fastGames.
 	servedGames = [2]match.Game{games()[0], games()[len(games())-1]}
 )
 
@@ -87,6 +93,7 @@ func storeView(game uint32, view any, to uint32) uint32 {
 		return 0
 	}
 	text, _ := v.MarshalJSON()
-	views[to] = recentView{servedGames[game].(interface{ LookOf(match.View) match.Look }).LookOf(v).(look), text}
+	l := servedGames[game].(lookMaker).LookOf(v)
+	views[to] = recentView{look: l.(look), json: text}
 	return uint32(copy(shared.Text[:], text))
 }
