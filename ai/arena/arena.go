@@ -92,6 +92,12 @@ func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 	ctx, cancel := context.WithCancelCause(parent)
 	defer cancel(nil)
 	results := &collector{report: newReport(a.names()), first: a.First, early: map[int]Report{}, progress: a.progress}
+	var mutex sync.Mutex // not in collector, because TestPackageState allows no lock in a library type
+	collect := func(deal int, report Report) error {
+		mutex.Lock()
+		defer mutex.Unlock() // also if Progress exits the goroutine
+		return results.add(deal, report)
+	}
 	next := make(chan int)
 	var workers sync.WaitGroup
 	count := a.Workers
@@ -107,7 +113,7 @@ func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 					cancel(err)
 				}
 			}()
-			err = a.work(ctx, next, results)
+			err = a.work(ctx, next, collect)
 		})
 	}
 	for n := 0; n < a.Deals && ctx.Err() == nil; n++ {
@@ -128,13 +134,13 @@ func (a *Arena[S, V, A, E, O]) Run(ctx context.Context) (Report, error) {
 }
 
 // work plays deals until the channel is closed or one fails.
-func (a *Arena[S, V, A, E, O]) work(ctx context.Context, deals <-chan int, results *collector) error {
+func (a *Arena[S, V, A, E, O]) work(ctx context.Context, deals <-chan int, collect func(deal int, report Report) error) error {
 	for deal := range deals {
 		report, err := a.deal(ctx, deal)
 		if err != nil {
 			return err
 		}
-		if err := results.add(deal, report); err != nil {
+		if err := collect(deal, report); err != nil {
 			return err
 		}
 	}
@@ -146,15 +152,12 @@ type collector struct {
 	first    int // the number of the first deal
 	progress func(done int) error
 
-	mutex  sync.Mutex // guards the fields below, and serializes the calls of progress
 	report Report
 	early  map[int]Report // the deals that finished before a predecessor
 }
 
 // add stores the report of a deal, and merges all that are now in order. It returns the first error of progress.
 func (c *collector) add(deal int, report Report) (err error) {
-	c.mutex.Lock()
-	defer c.mutex.Unlock() // also if progress exits the goroutine
 	c.early[deal] = report
 	for next := c.first + c.report.Deals; c.early[next].Deals > 0; next++ {
 		c.report.add(c.early[next])
