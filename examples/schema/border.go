@@ -89,11 +89,7 @@ func Border() Game {
 		p.options = append(p.options, define(strings.ToUpper(g.Name[:1])+g.Name[1:]+"Options",
 			"Rules of "+g.Title+" for a new match. Omitted options take their defaults.", Options{Imported{g.Name, rules}}))
 	}
-	var languages Enum
-	for _, l := range narrate.Languages() {
-		languages = append(languages, Value{Text: l.String()})
-	}
-	p.language = define("Language", "The language of text for players.", languages)
+	p.language = define("Language", "The language of text for players.", enumOf(narrate.Languages()...))
 	return Game{
 		Name: "border", Title: "JSON API",
 		Doc: "The JSON API behind the language bindings. A client sends a Request and receives a response, Answer. See the" +

@@ -8,11 +8,11 @@ import (
 	"github.com/cardverse/rules/cards"
 )
 
-// clauses returns an Enum of clause names.
-func clauses[C fmt.Stringer](list ...C) Enum {
+// enumOf returns an Enum of the values' names.
+func enumOf[T fmt.Stringer](list ...T) Enum {
 	var values Enum
-	for _, c := range list {
-		values = append(values, Value{Text: c.String()})
+	for _, v := range list {
+		values = append(values, Value{Text: v.String()})
 	}
 	return values
 }
@@ -59,7 +59,7 @@ func reasonClauses[R reason[C], C clause](list []R) Enum {
 		}
 	}
 	slices.Sort(found)
-	return clauses(found...)
+	return enumOf(found...)
 }
 
 // clause is a Clause of one of the games.

@@ -56,7 +56,7 @@ func (p core7Parts) describeResult() *Definition {
 	return define("Result", "How a match ended.", oneOf("by",
 		define("Win", "A match that a player has won.", openObject(
 			required("winner", p.seat, "The winning seat."),
-			required("by", clauses(core7.C10, core7.C11, core7.C13, core7.C14, core7.C15),
+			required("by", enumOf(core7.C10, core7.C11, core7.C13, core7.C14, core7.C15),
 				"The clause that decided. C15 with no Round Wins is a win by fewer grays."),
 			required("wins", wins, "Round Wins by seat."),
 		)),
@@ -90,24 +90,19 @@ const maxPerColor = 15
 
 // describeObservation describes observations as they appear in a transcript.
 func (p core7Parts) describeObservation() *Definition {
-	kind := func(name string, k core7.EventKind, doc string, extra ...Field) *Definition {
-		return define(name+"Observation", doc, openObject(append([]Field{
-			required("type", Const{k.String()}, "The event type."),
-		}, extra...)...))
-	}
 	fullHand := List{Of: p.color, Min: core7.HandSize, Max: core7.HandSize}
 	return p.defineNestedObservation(
-		kind("Chosen", core7.Chosen, "A seat has chosen its hand (C3).",
+		defineEvent("Chosen", core7.Chosen, "A seat has chosen its hand (C3).",
 			required("seat", p.seat, "The seat concerned."), optional("hand", fullHand, "The hand, for its owner only.")),
-		kind("Locked", core7.Locked, "A seat has locked a card (C4).",
+		defineEvent("Locked", core7.Locked, "A seat has locked a card (C4).",
 			required("seat", p.seat, "The seat concerned."), optional("color", p.color, "The card, for its owner only.")),
-		kind("Revealed", core7.Revealed, "Both cards of a round are turned face up (C4 to C9).",
+		defineEvent("Revealed", core7.Revealed, "Both cards of a round are turned face up (C4 to C9).",
 			required("round", Integer{1, core7.HandSize}, "The number of the round."),
 			required("played", pairOf(p.color), "The cards by seat."),
 			optional("winner", p.seat, "Who won the round; omitted for a tie.")),
-		kind("Discarded", core7.Discarded, "The loser of a round has discarded (C8).",
+		defineEvent("Discarded", core7.Discarded, "The loser of a round has discarded (C8).",
 			required("seat", p.seat, "The seat concerned."), required("color", p.color, "The card.")),
-		kind("Ended", core7.Ended, "The match is over (C10 to C16).",
+		defineEvent("Ended", core7.Ended, "The match is over (C10 to C16).",
 			required("result", p.result, "How it ended.")),
 	)
 }

@@ -39,7 +39,7 @@ func (g Game) Definition(name string) (*Definition, bool) {
 
 // definitions lists all definitions: documents, codes and their components.
 func (g Game) definitions() []*Definition {
-	return withDependencies(append(g.Documents[:len(g.Documents):len(g.Documents)], g.Codes...))
+	return withDependencies(slices.Concat(g.Documents, g.Codes))
 }
 
 // documentDefinitions lists the definitions reachable from the documents.
@@ -47,7 +47,7 @@ func (g Game) documentDefinitions() []*Definition { return withDependencies(g.Do
 
 // withDependencies lists the given definitions, then their transitive dependencies, without duplicates.
 func withDependencies(list []*Definition) []*Definition {
-	list = list[:len(list):len(list)]
+	list = slices.Clip(list)
 	known := map[*Definition]bool{}
 	for _, d := range list {
 		known[d] = true

@@ -20,7 +20,8 @@ func pickTags(seats int, pick func(n int) int) cards.Tags {
 		tags.Players = append(tags.Players, names[pick(len(names))])
 	}
 	tags.Date, tags.Event = "2026-11-30", "cup"
-	for _, name := range []string{"Table", "x_9", "seat"}[pick(4)%3:] {
+	first := pick(4) % 3 // all three extra tags half of the time, otherwise the last two or the last one
+	for _, name := range []string{"Table", "x_9", "seat"}[first:] {
 		tags.Extra = append(tags.Extra, cards.Tag{Name: name, Value: names[pick(len(names))]})
 	}
 	return tags

@@ -30,7 +30,7 @@ func presidentGame() Game {
 	p.rulesReason, p.reason, p.clauses = describeReasons(presidentReasons(), president.ErrNotYours)
 	p.parseCode = parseCode()
 	p.card = define("Card", "A card: rank, 3 to 10, V, D, R, A or 2, then suit, c, d, h or s (P2). "+
-		"V, D and R are jack, queen and king, so Dd is the queen of diamonds.", deck())
+		"V, D and R are jack, queen and king, so Dd is the queen of diamonds.", enumOf(slices.Collect(cards.Deck.All())...))
 	p.rank = define("Rank", "A rank, low to high: 3 to 10, V (jack), D (queen), R (king), A and 2 (P2, P6).", ranks())
 	p.rules = define("Rules", "The options of a match. House rules are omitted when they are off.", closedObject(
 		required("players", Integer{minPlayers, maxPlayers}, "The number of players (P1). Seats count from 0."),
@@ -106,14 +106,6 @@ func ranks() Enum {
 	return list
 }
 
-func deck() Enum {
-	var list Enum
-	for c := range cards.Deck.All() {
-		list = append(list, Value{Text: c.String()})
-	}
-	return list
-}
-
 // bySeat is a list with a value for each seat.
 func bySeat(of Type) List { return List{Of: of, Min: minPlayers, Max: maxPlayers} }
 
@@ -151,44 +143,39 @@ func (p *presidentParts) describeActions() {
 
 // describeObservation describes observations as they appear in a transcript.
 func (p presidentParts) describeObservation() *Definition {
-	kind := func(name string, k president.EventKind, doc string, extra ...Field) *Definition {
-		return define(name+"Observation", doc, openObject(append([]Field{
-			required("type", Const{k.String()}, "The event type."),
-		}, extra...)...))
-	}
 	number := required("round", Integer{1, president.MaxRounds}, "The number of the round.")
 	given := optional("cards", p.cards(1, 2), "The cards, for the giver and the receiver only (P26).")
 	return p.defineNestedObservation(
-		kind("Dealt", president.Dealt, "A seat has been dealt its hand (P3).",
+		defineEvent("Dealt", president.Dealt, "A seat has been dealt its hand (P3).",
 			required("seat", p.seat, "The seat concerned."),
 			optional("cards", p.cards(smallestHand, largestHand), "The hand, for its owner only."),
 			required("count", Integer{smallestHand, largestHand}, "The number of cards.")),
-		kind("Gave", president.Gave, "A seat gave its best cards in the exchange (P22).",
+		defineEvent("Gave", president.Gave, "A seat gave its best cards in the exchange (P22).",
 			required("seat", p.seat, "The giving seat."), required("to", p.seat, "The receiving seat."), given,
 			required("count", Integer{1, 2}, "The number of cards.")),
-		kind("Returned", president.Returned, "A seat returned cards in the exchange (P24).",
+		defineEvent("Returned", president.Returned, "A seat returned cards in the exchange (P24).",
 			required("seat", p.seat, "The returning seat."), required("to", p.seat, "The receiving seat."), given,
 			required("count", Integer{1, 2}, "The number of cards.")),
-		kind("Began", president.Began, "The first trick of a round begins (P4, P5).",
+		defineEvent("Began", president.Began, "The first trick of a round begins (P4, P5).",
 			required("seat", p.seat, "Who leads."), number),
-		kind("Played", president.Played, "A seat has played a set of cards (P7, P8).",
+		defineEvent("Played", president.Played, "A seat has played a set of cards (P7, P8).",
 			required("seat", p.seat, "The seat concerned."), required("cards", p.cards(1, 4), "The set."),
 			required("count", Integer{1, 4}, "The number of cards.")),
-		kind("Passed", president.Passed, "A seat has passed (P8).",
+		defineEvent("Passed", president.Passed, "A seat has passed (P8).",
 			required("seat", p.seat, "The seat concerned.")),
-		kind("Revolution", president.Revolution, "A set of four has reversed the order (P13, P14).",
+		defineEvent("Revolution", president.Revolution, "A set of four has reversed the order (P13, P14).",
 			required("seat", p.seat, "Who played it."), required("reversed", Boolean{}, "The order is reversed now.")),
-		kind("WentOut", president.WentOut, "A seat has played its last card (P17).",
+		defineEvent("WentOut", president.WentOut, "A seat has played its last card (P17).",
 			required("seat", p.seat, "The seat concerned."), required("place", Integer{1, maxPlayers}, "The place that it took.")),
-		kind("TrickEnded", president.TrickEnded, "The trick ended: no seat is left to follow the last set (P10), or its rank ends the trick (H4).",
+		defineEvent("TrickEnded", president.TrickEnded, "The trick ended: no seat is left to follow the last set (P10), or its rank ends the trick (H4).",
 			required("seat", p.seat, "Who won the trick."), required("to", p.seat, "Who leads the next one."),
 			optional("cards", p.cards(1, 4), "The set whose rank ended the trick; omitted if none did."),
 			optional("count", Integer{1, 4}, "How many cards that set has.")),
-		kind("RoundEnded", president.RoundEnded, "All seats but one are out (P18).",
+		defineEvent("RoundEnded", president.RoundEnded, "All seats but one are out (P18).",
 			number, required("places", p.allPlaces(), "The seats in the order of their places, first to last.")),
-		kind("Ended", president.Ended, "The match is over (P21).",
+		defineEvent("Ended", president.Ended, "The match is over (P21).",
 			required("result", p.result, "How it ended.")),
-		kind("Skipped", president.Skipped, "A seat is skipped because the last set equals the one before it (H3).",
+		defineEvent("Skipped", president.Skipped, "A seat is skipped because the last set equals the one before it (H3).",
 			required("seat", p.seat, "The seat concerned.")),
 	)
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"errors"
+	"slices"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/core7"
@@ -107,10 +108,7 @@ func presidentDeal(state president.State, pick func(n int) int) president.Action
 
 // someOf picks n cards of a set, or all if it has fewer.
 func someOf(set cards.Set, n int, pick func(n int) int) cards.Set {
-	var list []cards.Card
-	for c := range set.All() {
-		list = append(list, c)
-	}
+	list := slices.Collect(set.All())
 	cards.Shuffle(list, pick)
 	return cards.SetOf(list[:min(n, len(list))]...)
 }

@@ -50,7 +50,8 @@ func describeTags(termination *Definition, minPlayers, maxPlayers int) *Definiti
 	players := Type(List{Of: Text{}, Max: maxPlayers})
 	playerCount := fmt.Sprintf("%d to %d", minPlayers, maxPlayers)
 	if minPlayers == maxPlayers {
-		players = Either{List{Of: Text{}}, List{Of: Text{}, Min: maxPlayers, Max: maxPlayers}}
+		noNames := List{Of: Text{}, Max: 0}
+		players = Either{noNames, List{Of: Text{}, Min: maxPlayers, Max: maxPlayers}}
 		playerCount = fmt.Sprint(maxPlayers)
 	}
 	name := Text{Pattern: "^[A-Za-z][A-Za-z0-9_]*$", Except: "^(Seat|(Game|Revision|Rules|Date|Event|Status)$)", Max: 64}
@@ -130,6 +131,13 @@ func (s shared) record(t Type) *Definition {
 
 func (s shared) transcript(t Type) *Definition {
 	return define("Transcript", "A match as a seat saw it.", t)
+}
+
+// defineEvent defines the observation of one kind of event.
+func defineEvent(name string, kind fmt.Stringer, doc string, extra ...Field) *Definition {
+	return define(name+"Observation", doc, openObject(append([]Field{
+		required("type", Const{kind.String()}, "The event type."),
+	}, extra...)...))
 }
 
 func (s shared) defineNestedObservation(kinds ...*Definition) *Definition {

@@ -135,10 +135,7 @@ func closedObject(fields ...Field) *Object { return &Object{Fields: fields, Clos
 // oneOf returns a union of objects. A field of only some variants is marked absent in the others.
 func oneOf(tag string, of ...*Definition) Union {
 	for _, d := range of {
-		object, ok := d.Type.(*Object)
-		if !ok {
-			continue
-		}
+		object := d.Type.(*Object)
 		for _, other := range of {
 			for _, f := range other.Type.(*Object).Fields {
 				if !object.has(f.Name) {

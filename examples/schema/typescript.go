@@ -78,7 +78,8 @@ func (t Enum) lines() string {
 
 // wrapDeclaration formats the right-hand side of a type declaration, over several lines if it is long.
 func wrapDeclaration(declaration string) string {
-	if len(declaration) < lineWidth-30 {
+	const prefixWidth = 30 // room for "export type Name ="
+	if len(declaration) < lineWidth-prefixWidth {
 		return " " + declaration
 	}
 	line, text := "  ", ""
