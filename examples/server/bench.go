@@ -52,6 +52,7 @@ func bench(ctx context.Context, args []string) error {
 		}
 		fmt.Fprintf(out, "%d\t%.0f\t%.0f\t%v\t%v\t%v\t%.0f\t%.0f\n", n, m.entryRate, m.logOnlyRate, m.latency(0.5), m.latency(0.99), m.latency(0.999), m.memory, m.size)
 		if m.limitErr != nil {
+			// The note is deferred so that it appears below the table, which out prints only when it is flushed.
 			defer fmt.Println("The -share CPU limit was not applied, so these results do not show scaling:", m.limitErr)
 			l.share = 0
 		}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 )
@@ -46,7 +47,7 @@ func cluster(ctx context.Context, o options) error {
 	ended := make(chan error, o.nodes)
 	for i := range o.nodes {
 		name := fmt.Sprintf("node%d", i+1)
-		ownFirst := append(append([]string{}, peers[i:]...), peers[:i]...)
+		ownFirst := slices.Concat(peers[i:], peers[:i])
 		cmd := exec.CommandContext(ctx, program, "-name", name, "-data", filepath.Join(o.data, name), "-peers", strings.Join(ownFirst, ","),
 			"-addr", addrs[i], "-page", o.page)
 		for flag, value := range map[string]any{"replicas": o.replicas, "keep": o.retention, "most": o.maxLogSize, "bots": o.bots, "fsync": o.fsync, "proxies": &o.proxies} {

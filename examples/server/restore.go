@@ -30,13 +30,15 @@ func restoreFile(ctx context.Context, o options, path string) (err error) {
 	target := o.data
 	if o.nats == "" {
 		_, statErr := os.Stat(target)
+		created := statErr != nil // Lock creates a missing directory
+
 		unlock, lockErr := dirlock.Lock(target) // a server that started meanwhile would create an empty log
 		if lockErr != nil {
 			return lockErr
 		}
 		defer func() {
 			unlock()
-			if err != nil && statErr != nil {
+			if err != nil && created { // a failed restore removes the directory only if it created it
 				_, _ = os.Remove(filepath.Join(target, dirlock.File)), os.Remove(target)
 			}
 		}()
@@ -98,9 +100,22 @@ func moveLog(from, to string) error {
 	if err = fsync.Dir(to); err == nil {
 		err = move(datadir.Store)
 	}
-	// Flush the target and all its ancestors, because the restore may have created any of them.
-	for dir := ""; err == nil && dir != to; dir, to = to, filepath.Dir(to) {
-		err = fsync.Dir(to)
+	if err != nil {
+		return err
 	}
-	return err
+	return flushWithAncestors(to) // the restore may have created any of them
+}
+
+// flushWithAncestors flushes dir and every directory above it in its path.
+func flushWithAncestors(dir string) error {
+	for {
+		if err := fsync.Dir(dir); err != nil {
+			return err
+		}
+		parent := filepath.Dir(dir)
+		if parent == dir {
+			return nil
+		}
+		dir = parent
+	}
 }

@@ -6,7 +6,6 @@ import (
 	"net/http"
 
 	"github.com/cardverse/rules/cards"
-	"github.com/cardverse/rules/cards/game"
 	"github.com/cardverse/rules/examples/server/house"
 	"github.com/cardverse/rules/examples/server/internal/idempotency"
 	"github.com/cardverse/rules/examples/server/journal"
@@ -58,7 +57,6 @@ var errorCodes = []struct {
 // what the client sent.
 func writeError(w http.ResponseWriter, err error) int {
 	var parseErr *cards.ParseError
-	var refusal game.Refusal
 	var illegal interface {
 		error
 		json.Marshaler
@@ -69,10 +67,7 @@ func writeError(w http.ResponseWriter, err error) int {
 	case errors.As(err, &parseErr):
 		writeJSON(w, http.StatusBadRequest, parseErr)
 		return http.StatusBadRequest
-	case errors.As(err, &refusal):
-		writeJSON(w, http.StatusConflict, refusal)
-		return http.StatusConflict
-	case errors.As(err, &illegal):
+	case errors.As(err, &illegal): // a game's own error, or a game.Refusal
 		writeJSON(w, http.StatusConflict, illegal)
 		return http.StatusConflict
 	}

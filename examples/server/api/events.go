@@ -117,6 +117,7 @@ func (s *stream) update(ctx context.Context) (changed <-chan struct{}, err error
 	if err != nil {
 		return nil, err
 	}
+	// Send the first missed ending, then skip ahead to the last maxEndings matches before the current one.
 	for match := max(s.nextEnding, 1); match < l.Match; match = max(match+1, l.Match-maxEndings) {
 		if err := s.sendEnding(ctx, match); err != nil {
 			return nil, err

@@ -117,7 +117,10 @@ func (l *Look) setTimers(t *node.Table) {
 	for seat := range l.Seats {
 		if millis, timed := t.Left(cards.Seat(seat)); timed {
 			seconds := int(max(1, (millis+999)/1000))
-			l.Seats[seat].Left, l.Left = seconds, min(seconds, cmp.Or(l.Left, seconds))
+			l.Seats[seat].Left = seconds
+			if l.Left == 0 || seconds < l.Left { // keep the shortest running timer
+				l.Left = seconds
+			}
 		}
 	}
 	if l.Seat >= 0 {

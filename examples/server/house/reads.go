@@ -17,8 +17,7 @@ import (
 // but not behind the token and cursor in p.
 func (h *House) Look(ctx context.Context, id string, p Place) (l *Look, changed <-chan struct{}, err error) {
 	err = h.node.Use(ctx, id, func(t *node.Table) error {
-		if p.Token != "" && t.Person(p.Token) < 0 || p.Match > t.Number ||
-			p.Match == t.Number && t.Match != nil && p.From > t.Match.Look(cards.Spectator).Observed() {
+		if p.isAheadOf(t) {
 			if err := t.Barrier(ctx); err != nil {
 				return err
 			}
@@ -30,6 +29,17 @@ func (h *House) Look(ctx context.Context, id string, p Place) (l *Look, changed 
 		return nil
 	})
 	return l, changed, err
+}
+
+// isAheadOf reports whether p has a token, a match or observations that t does not contain.
+func (p Place) isAheadOf(t *node.Table) bool {
+	if p.Token != "" && t.Person(p.Token) < 0 {
+		return true
+	}
+	if p.Match != t.Number {
+		return p.Match > t.Number
+	}
+	return t.Match != nil && p.From > t.Match.Look(cards.Spectator).Observed()
 }
 
 // Refresh reads a table from the log in case a notification was lost. Watchers call it periodically, and share the reads.

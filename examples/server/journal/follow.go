@@ -3,7 +3,6 @@ package journal
 import (
 	"context"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -71,7 +70,7 @@ func (f *follower) receiveEntry(msg *nats.Msg) {
 		f.recordGap(stream, before)
 	}
 	f.mutex.Unlock()
-	f.deliver(msg.Subject[strings.LastIndexByte(msg.Subject, '.')+1:], entry(seq, last, msg.Header, msg.Data))
+	f.deliver(tableOf(msg.Subject), entry(seq, last, msg.Header, msg.Data))
 }
 
 // recordGap records a gap. The caller holds the mutex.
@@ -92,28 +91,24 @@ func (f *follower) run(ctx context.Context, reconnected chan nats.Status) {
 	defer f.js.Conn().RemoveStatusListener(reconnected)
 	ticker := time.NewTicker(watchInterval / 2)
 	defer ticker.Stop()
+	f.checkTails(ctx)
 	for {
-		f.checkTails(ctx)
-		for again := true; again; {
-			again = false
-			select {
-			case <-ctx.Done():
+		select {
+		case <-ctx.Done():
+			return
+		case <-f.wake:
+			f.fillGaps(ctx)
+		case _, open := <-reconnected:
+			if !open {
 				return
-			case <-f.wake:
-				f.fillGaps(ctx)
-				again = true
-			case _, open := <-reconnected:
-				if !open {
-					return
-				}
-				f.mutex.Lock()
-				for _, at := range locations("*") {
-					f.recordGap(at.stream, f.notifiedSeq[at.stream])
-				}
-				f.mutex.Unlock()
-				again = true
-			case <-ticker.C:
 			}
+			f.mutex.Lock()
+			for _, at := range locations("*") {
+				f.recordGap(at.stream, f.notifiedSeq[at.stream])
+			}
+			f.mutex.Unlock()
+		case <-ticker.C:
+			f.checkTails(ctx)
 		}
 	}
 }
@@ -149,7 +144,7 @@ func (f *follower) fillGaps(ctx context.Context) {
 			f.mutex.Lock()
 			f.notifiedSeq[at.stream] = max(f.notifiedSeq[at.stream], seq)
 			f.mutex.Unlock()
-			f.deliver(subject[strings.LastIndexByte(subject, '.')+1:], Entry{Seq: seq, Last: seq})
+			f.deliver(tableOf(subject), Entry{Seq: seq, Last: seq})
 		})
 		if err != nil && ctx.Err() == nil {
 			time.AfterFunc(time.Second, func() {

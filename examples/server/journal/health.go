@@ -69,12 +69,17 @@ func (j *Journal) probe(ctx context.Context, at location) error {
 	return j.rollup(ctx, at, make([]byte, 1000))
 }
 
+// documentInfo returns the record store's element of infos, which is in the order of streams(), with that store last.
+func documentInfo(infos []*jetstream.StreamInfo) *jetstream.StreamInfo { return infos[len(infos)-1] }
+
 // checkDocuments returns ErrFull if the record store has no room for a typical record, or for the last one refused.
 // If info is nil, it returns the previous result.
 func (j *Journal) checkDocuments(info *jetstream.StreamInfo) error {
 	if info != nil {
+		const typicalRecordBytes = 16 << 10
 		limit := info.Config.MaxBytes
-		full := limit > 0 && int64(info.State.Bytes)+min(16<<10, limit/8)+j.refusedSize.Load() > limit
+		reserve := min(typicalRecordBytes, limit/8) // the cap keeps a small store from counting as full too early
+		full := limit > 0 && int64(info.State.Bytes)+reserve+j.refusedSize.Load() > limit
 		j.mutex.Lock()
 		defer j.mutex.Unlock()
 		switch was := j.documentsFull.Swap(full); {
@@ -116,7 +121,7 @@ func (j *Journal) Healthy(ctx context.Context) error {
 	}
 	infos, behind := j.survey(ctx)
 	wait.Wait()
-	if err := j.checkDocuments(infos[len(infos)-1]); err != nil {
+	if err := j.checkDocuments(documentInfo(infos)); err != nil {
 		return err
 	}
 	for _, err := range errs {

@@ -109,7 +109,7 @@ func (e *embeddedNode) reportOriginal(infos []*jetstream.StreamInfo) {
 		return
 	}
 	_, statErr := os.Stat(filepath.Join(e.Dir, datadir.Damaged))
-	switch documents := infos[len(infos)-1]; {
+	switch documents := documentInfo(infos); {
 	case documents == nil || documents.Config.Metadata[verifiedKey] != e.cluster:
 		e.Log.Warn("an earlier release imported the log without verifying it; keep the original until you have checked its tables", "directory", original)
 	case statErr != nil: // no damage is recorded

@@ -46,6 +46,7 @@ func (j *Journal) lacksRecords(ctx context.Context, documents *jetstream.StreamI
 		return false, err
 	}
 	first, last := now.State.FirstSeq, now.State.LastSeq // earlier records have expired
+	// Start with the number of records: NumSubjects counts all subjects, and Subjects lists only those that match the filter.
 	missing := int(now.State.NumSubjects) - len(now.State.Subjects)
 	for subject := range seen {
 		if seen.hasRecord(subject, first) {

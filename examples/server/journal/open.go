@@ -94,10 +94,7 @@ func (j *Journal) stream(ctx context.Context, name string, options ...jetstream.
 	if errors.Is(err, jetstream.ErrStreamNotFound) {
 		return nil, nil
 	}
-	if err != nil {
-		return nil, err
-	}
-	return info, nil
+	return info, err
 }
 
 // entryStreamConfig returns the configuration of a stream of entries.

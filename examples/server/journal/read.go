@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"strconv"
-	"strings"
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
@@ -157,7 +156,7 @@ func (j *Journal) Tables(ctx context.Context) ([]string, error) {
 			continue
 		}
 		for subject := range info.State.Subjects {
-			tables = append(tables, subject[strings.LastIndexByte(subject, '.')+1:])
+			tables = append(tables, tableOf(subject))
 		}
 	}
 	return tables, nil

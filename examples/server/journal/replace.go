@@ -56,7 +56,7 @@ func (e *embeddedNode) replacePredecessors(ctx context.Context, nc *nats.Conn) {
 // the removed member has ignored the change (see markVerified), so it hands over.
 func (j *Journal) assignMissingReplicas(ctx context.Context, infos []*jetstream.StreamInfo) {
 	e := nodeOf(j.js.Conn())
-	if e == nil || e.cluster == "" || !e.server.Load().JetStreamIsLeader() {
+	if !e.inCluster() || !e.server.Load().JetStreamIsLeader() {
 		return
 	}
 	members, _ := membership.Members(ctx, e.system)

@@ -249,7 +249,7 @@ func (j *Journal) deleteStreams(ctx context.Context, names ...string) error {
 // the marker is created before any stream, so a log that existed without it is whole.
 func (j *Journal) checkRestored(ctx context.Context, exists bool) error {
 	e := nodeOf(j.js.Conn())
-	if exists && e != nil && e.cluster != "" && !e.isJoining() {
+	if exists && e.inCluster() && !e.isJoining() {
 		return nil // this node has seen the whole log before, and this check would need a quorum of all nodes
 	}
 	marker, err := j.stream(ctx, restoreMarker)

@@ -6,6 +6,7 @@ import (
 	mrand "math/rand/v2"
 	"regexp"
 	"strconv"
+	"strings"
 
 	"github.com/cardverse/rules/examples/server/internal/shard"
 )
@@ -40,6 +41,9 @@ func locate(table string) location {
 func locateIn(n, table string) location {
 	return location{legacyStream + "-" + n, "table." + n + "." + table, "confirm." + n}
 }
+
+// tableOf returns the table ID in the subject of an entry or a notification.
+func tableOf(subject string) string { return subject[strings.LastIndexByte(subject, '.')+1:] }
 
 // locations returns the location of an ID, or of the wildcard "*", in every stream.
 func locations(table string) []location {

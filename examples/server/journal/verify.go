@@ -46,6 +46,7 @@ func (j *Journal) verify(ctx context.Context, source backupfile.Stream) error {
 			return errors.Join(fmt.Errorf("only %d of %d replicas could be verified", len(verified), info.Config.Replicas), err)
 		}
 		// A follower reports its lag only a moment after the restore, and a new leader would interrupt its catching up.
+		// So a follower becomes the leader only if it is ready in two consecutive rounds; nextLeader remembers it from the first.
 		switch {
 		case len(unverified) == 0 || lag > 0 || !unverified[0].Current || !verified[leaderOf(info)]:
 			nextLeader = ""

@@ -29,7 +29,7 @@ func (j *Journal) watch() {
 			}
 		}
 		j.assignMissingReplicas(ctx, infos)
-		_, _ = j.checkDocuments(infos[len(infos)-1]), j.checkDamage() // called only for their metrics and log lines
+		_, _ = j.checkDocuments(documentInfo(infos)), j.checkDamage() // called only for their metrics and log lines
 		cancel()
 		select {
 		case <-closed:

@@ -83,11 +83,13 @@ func Decide(s State, r Request, now Stamp) Decision {
 			return Decision{Err: err}
 		}
 		e.ID, e.At = now.Node+r.ID, now.Wall
+		// The fingerprint makes State.Apply keep a receipt. A preliminary entry omits it, or a retry would skip the main
+		// step. An Open is the exception, because it is decided again despite its receipt.
 		if opens || !d.More {
 			e.ID += r.Fingerprint
 		}
 		if s.Options.Limit > 0 {
-			e.After = max(1, now.Table-s.Time)
+			e.After = max(1, now.Table-s.Time) // 0 means absent, and the table would fall back on the wall clock
 		}
 	}
 	return d

@@ -66,9 +66,10 @@ func (c Act) Check(t *table.Table) Decision {
 	if seat < 0 { // the player joined, or reclaimed a free seat, after this match
 		return Decision{Err: game.ErrStale}
 	}
-	if 0 <= c.Made && c.Made < t.Match.Look(seat).Made() {
+	if 0 <= c.Made && c.Made < t.Match.Look(seat).Made() { // a used sequence number: the action may have been resent
 		t.Recall(0)
-		if c.Made < t.Match.At(0).Look(seat).Made() {
+		oldestRetained := t.Match.At(0).Look(seat).Made() // where the history in memory starts
+		if c.Made < oldestRetained {
 			return Decision{Err: ErrHistory}
 		}
 	}

@@ -101,7 +101,10 @@ func (c Return) decide(t *table.Table) Decision {
 		return Decision{Err: ErrToken}
 	}
 	s := t.Seats[seat]
-	if s.Away && c.Watch && t.Match != nil || !s.Away && (s.Stream || !c.Stream) {
+	staysAway := s.Away && c.Watch && t.Match != nil
+	firstStream := c.Stream && !s.Stream
+	alreadyPresent := !s.Away && !firstStream
+	if staysAway || alreadyPresent {
 		return Decision{}
 	}
 	return Decision{Entry: &table.Entry{Type: "back", Seat: int(seat), Stream: s.Stream || c.Stream}}

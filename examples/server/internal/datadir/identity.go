@@ -12,6 +12,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"github.com/cardverse/rules/examples/server/internal/fsync"
 )
 
 // Names within a data directory.
@@ -187,9 +189,7 @@ func (d *Dir) save() error {
 	if err != nil {
 		return err
 	}
-	if dir, err := os.Open(d.Path); err == nil {
-		_, _ = dir.Sync(), dir.Close() // not every platform can sync a directory
-	}
+	_ = fsync.Dir(d.Path) // best effort: the file is already in place
 	d.stored = new(d.Identity)
 	return nil
 }

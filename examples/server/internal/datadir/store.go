@@ -131,7 +131,9 @@ func (d *Dir) Modified() (last time.Time) {
 // CopyAlone copies the log to a new directory, as that of a single node. NATS changes the files that it opens, so
 // reading a stopped node's log takes a copy. It refuses a cluster node that holds only part of the log.
 func (d *Dir) CopyAlone(to string) error {
-	missing := d.missingStreams(d.stored != nil && d.Cluster != "")
+	// A cluster node with an identity file was written by a release that has shards.
+	expectShards := d.stored != nil && d.Cluster != ""
+	missing := d.missingStreams(expectShards)
 	switch {
 	case d.Cluster != "" && d.Nonce != "" && d.has(Original):
 		return fmt.Errorf("%s never caught up with its cluster: back up another node, or the log that it brought along, in %s", d.Path, d.file(Original))

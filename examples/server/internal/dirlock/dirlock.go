@@ -51,6 +51,8 @@ func lock(dir string, flag int, try func(*flock.Flock) (bool, error)) (unlock fu
 	self, file := flock.New(dir, flock.SetFlag(os.O_RDONLY)), flock.New(filepath.Join(dir, File), flock.SetFlag(flag))
 	unlock = func() { _, _ = file.Unlock(), self.Unlock() }
 	locked, err := try(self)
+	// Unless another process holds the directory, the lock file decides. An error only means that the directory itself
+	// cannot be locked here.
 	if locked || err != nil {
 		locked, err = try(file)
 	}

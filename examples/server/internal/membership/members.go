@@ -140,8 +140,19 @@ func confirmRemoval(ctx context.Context, system *nats.Conn, id string) bool {
 // of two replicas, because both acknowledge each write, unless NATS is still moving one of them.
 func survives(info server.StreamInfo, members []Member, id string) bool {
 	c := info.Cluster
-	return c != nil && (c.Leader != "" || info.Config.Replicas == 2 && c.Desired == nil && len(c.Replicas) == 2 &&
-		slices.ContainsFunc(members, func(m Member) bool {
-			return m.Running && m.ID != id && slices.ContainsFunc(c.Replicas, func(p *server.PeerInfo) bool { return p.Peer == m.ID && !p.Pending })
-		}))
+	if c == nil {
+		return false
+	}
+	if c.Leader != "" {
+		return true
+	}
+	isSettledPair := info.Config.Replicas == 2 && c.Desired == nil && len(c.Replicas) == 2
+	return isSettledPair && slices.ContainsFunc(members, func(m Member) bool {
+		return m.Running && m.ID != id && m.holdsReplica(c)
+	})
+}
+
+// holdsReplica reports whether c lists a replica on m that is not pending.
+func (m Member) holdsReplica(c *server.ClusterInfo) bool {
+	return slices.ContainsFunc(c.Replicas, func(p *server.PeerInfo) bool { return p.Peer == m.ID && !p.Pending })
 }

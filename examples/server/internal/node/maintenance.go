@@ -67,17 +67,20 @@ func (n *Node) maintain() {
 
 // scan finds the tables that are not cached but have expired or lost their node.
 func (n *Node) scan() {
+	const maxWorkers = 8
 	start, expired := time.Now(), n.expiredSequences()
 	ids, err := n.Log.Tables(n.ctx)
 	n.rand("scan").Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] }) // spreads the tables over the nodes
 	var incomplete atomic.Bool
 	var workers sync.WaitGroup
-	for chunk := range slices.Chunk(ids, len(ids)/8+1) {
+	for chunk := range slices.Chunk(ids, len(ids)/maxWorkers+1) {
 		workers.Go(func() {
 			for _, id := range chunk {
 				err := n.adopt(id, expired[shard.Of(id)])
 				n.warn("cannot load table", id, err)
-				incomplete.CompareAndSwap(false, replica.Unknown(err))
+				if replica.Unknown(err) {
+					incomplete.Store(true)
+				}
 			}
 		})
 	}
@@ -104,6 +107,7 @@ func (n *Node) adopt(id string, expired uint64) error {
 	n.observe(id, e.Seq)
 	newest := table.Read(e.Text, false)
 	// An entry with a recent timestamp has not expired, whatever its sequence: the log may have been replaced.
+	// Between returns 0 for a gap of more than two hours, which equals tableTTL, so a positive result means recent.
 	if table.Between(newest.At, n.Wall().UnixMilli()) > 0 {
 		expired = 0
 	}
@@ -111,7 +115,7 @@ func (n *Node) adopt(id string, expired uint64) error {
 		return nil
 	}
 	return n.Use(n.ctx, id, func(t *Table) error {
-		t.usedAt = time.Time{}
+		t.usedAt = time.Time{} // Use has just set this, but a scan is not a use: sweep may evict the table at once
 		n.followUp(t)
 		n.sweep(t, t.Seq <= expired)
 		return nil
@@ -132,7 +136,9 @@ func (n *Node) sweep(t *Table, expired bool) {
 	}
 	n.followUp(t)
 	attended, served := n.attendance(t)
-	needed := served || !n.Cluster.Alive(t.Holder) && (attended || t.timer != nil || t.listing.Load() != nil)
+	responsible := !n.Cluster.Alive(t.Holder) // the holder is this node, or is gone
+	busy := attended || t.timer != nil || t.listing.Load() != nil
+	needed := served || responsible && busy
 	if !needed && time.Since(t.usedAt) > cacheTTL {
 		n.evict(t)
 	}
@@ -155,7 +161,9 @@ func (n *Node) takeOver(t *Table) {
 	if attended, _ := n.attendance(t); attended && n.Cluster.LeaseLeft(t.Holder) == 0 {
 		seat := slices.IndexFunc(t.Seats, hasActivePlayer)
 		err := n.propose(t, table.Entry{Type: "back", Seat: seat, Stream: t.Seats[seat].Stream})
-		n.needsRescan.CompareAndSwap(false, replica.Unknown(err))
+		if replica.Unknown(err) {
+			n.needsRescan.Store(true)
+		}
 	}
 }
 

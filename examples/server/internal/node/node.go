@@ -110,7 +110,9 @@ func (n *Node) run() {
 			n.Cluster.Announce(n.listings()...)
 		}
 		failover, disconnected := n.Cluster.Expire()
-		n.needsRescan.CompareAndSwap(false, failover)
+		if failover {
+			n.needsRescan.Store(true)
+		}
 		for _, p := range disconnected {
 			n.background("disconnect "+p.Table+p.Key, func() { n.visit(p.Table, func(t *Table) { n.disconnect(t, p) }) })
 		}

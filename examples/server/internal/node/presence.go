@@ -32,11 +32,12 @@ func (n *Node) disconnect(t *Table, p gossip.Player) {
 	}
 	// A node that is cut off or behind may have missed heartbeats too, so it waits for the next ones.
 	seq := t.Seq
-	done := t.Barrier(n.ctx) == nil && t.Seq == seq
-	if connected, _ := n.Cluster.Connected(p); done && !connected && !t.Seats[seat].Away {
-		done = n.propose(t, table.Entry{Type: "away", Seat: seat}) == nil
+	upToDate := t.Barrier(n.ctx) == nil && t.Seq == seq
+	retry := !upToDate
+	if connected, _ := n.Cluster.Connected(p); upToDate && !connected && !t.Seats[seat].Away {
+		retry = n.propose(t, table.Entry{Type: "away", Seat: seat}) != nil
 	}
-	if !done && t.Exists() && !t.Seats[seat].Away {
+	if retry && t.Exists() && !t.Seats[seat].Away {
 		n.Cluster.Connect(p, 0, gossip.Interval+gossip.Reconnect)
 	} else if t.Exists() {
 		n.notify(t)

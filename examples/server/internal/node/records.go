@@ -24,6 +24,7 @@ func (n *Node) flushOutbox(t *Table) {
 			name := "snapshot." + t.ID
 			n.background(name, func() { n.warn("cannot store snapshot", t.ID, n.Log.Keep(n.ctx, name, d.Text)) })
 		} else if !n.Cluster.Alive(d.Author) {
+			// Alive is false for this node too, so the author stores the record, or any node once the author is gone.
 			n.background(RecordName(t.ID, d.Match), func() {
 				_, err := n.Publish(n.ctx, t.ID, seq, d)
 				n.warn("cannot store record", t.ID, err)

@@ -158,7 +158,10 @@ func (r *Replica) backdate(ctx context.Context) {
 	}
 	for seat := range cards.Seat(len(r.Seats)) {
 		if left, timed := r.Left(seat); timed {
-			r.credit += max(0, min(reconnectMillis-left, r.Now()-r.Time))
+			// Set the clock back by the shortfall, but never to before the newest entry.
+			shortfall := reconnectMillis - left
+			elapsed := r.Now() - r.Time
+			r.credit += max(0, min(shortfall, elapsed))
 		}
 	}
 }

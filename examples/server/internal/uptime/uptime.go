@@ -91,8 +91,14 @@ func (r *Record) Merge(text []byte) {
 	for shard, spans := range shards {
 		for _, s := range spans {
 			if s.From.Before(now) { // the writer's clock may be ahead
-				r.add(shard, span{now.Add(s.From.Sub(now)), now.Add(min(0, s.To.Sub(now)))})
+				if s.To.After(now) {
+					s.To = now
+				}
+				r.add(shard, span{withMonotonic(s.From, now), withMonotonic(s.To, now)})
 			}
 		}
 	}
 }
+
+// withMonotonic returns t with a monotonic clock reading, which a decoded time lacks. It derives the reading from now.
+func withMonotonic(t, now time.Time) time.Time { return now.Add(t.Sub(now)) }
