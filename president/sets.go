@@ -86,7 +86,8 @@ func appendFollows(dst []Action, seat cards.Seat, hand cards.Set, k int) []Actio
 // usesLowestSuits reports whether a set uses the lowest suits in hand for each of its ranks.
 func usesLowestSuits(hand, set cards.Set) bool {
 	for unused := hand &^ set; set != 0; set &= set - 1 {
-		lowerSuits := laneOf(set) & bitsBelow(int(set.Lowest()))
+		lowestBit := set & -set // cheaper than a shift by set.Lowest()
+		lowerSuits := laneOf(set) & (lowestBit - 1)
 		if overlaps(unused, lowerSuits) {
 			return false
 		}
