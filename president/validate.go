@@ -87,9 +87,9 @@ func checkRound(s *State) (Clause, string) {
 }
 
 func checkCards(s *State) (Clause, string) {
-	t := &s.locations
-	all := t.planes[0] | t.planes[1] | t.planes[2] | t.played
-	if !all.Valid() || t.played&t.undealt() != 0 {
+	l := &s.locations
+	all := l.planes[0] | l.planes[1] | l.planes[2] | l.played
+	if !all.Valid() || l.played&l.undealt() != 0 {
 		return P2, "a card is not in the deck or was played without being dealt"
 	}
 	beforeFirstDeal := s.round == 0
@@ -103,16 +103,16 @@ func checkCards(s *State) (Clause, string) {
 		if s.phase == Returning {
 			size += s.handSizeChange(seat)
 		}
-		has := t.dealtTo(seat)
+		has := l.dealtTo(seat)
 		if has.Len() != size {
 			return P3, "a seat's held and played cards do not add up to its deal"
 		}
 		dealt |= has
 	}
-	if dealt != cards.Deck&^t.undealt() {
+	if dealt != cards.Deck&^l.undealt() {
 		return P2, "cards belong to a seat that is not in the match"
 	}
-	if (s.dealt > 0 || s.phase == Returning) && t.played != 0 {
+	if (s.dealt > 0 || s.phase == Returning) && l.played != 0 {
 		return P3, "cards were played before the first trick"
 	}
 	return 0, ""

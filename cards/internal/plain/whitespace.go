@@ -50,8 +50,8 @@ func Word(text string, at int) int {
 		b := text[at : at+8]
 		word := uint64(b[0]) | uint64(b[1])<<8 | uint64(b[2])<<16 | uint64(b[3])<<24 |
 			uint64(b[4])<<32 | uint64(b[5])<<40 | uint64(b[6])<<48 | uint64(b[7])<<56
-		// Subtracting '!' sets the top bit of a lower byte, and a non-ASCII byte has it already. A borrow affects only
-		// later bytes, so the lowest bit of other marks the first one for which MayBeSpace is true.
+		// Subtracting '!' sets the top bit of each byte less than '!', and a non-ASCII byte has it already. A borrow
+		// affects only later bytes, so the lowest bit of other marks the first one for which MayBeSpace is true.
 		if other := ((word - '!'*ones) | word) & (utf8.RuneSelf * ones); other != 0 {
 			at += bits.TrailingZeros64(other) >> 3
 			break

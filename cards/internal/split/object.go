@@ -22,7 +22,7 @@ func (s *scanner) endOfJSON() int {
 		switch {
 		case c == eof,
 			c == '{' && s.beginsRecord(at),
-			c == '{' && lineStart && !valueDueAfter(last) && s.inFirstColumn(at),
+			c == '{' && lineStart && !valueDueAfter(last) && s.inFirstColumn(at), // not a nested object, so the next record
 			c == '[' && lineStart && s.beginsTag(at):
 			return at
 		case c == '\n', c == '\r':
