@@ -123,8 +123,11 @@ func TestTape_MemoryPerStep(t *testing.T) {
 	rules.Rounds = 100
 	m, err := match.NewPresident(rules)
 	require.NoError(t, err)
+	// The match is seeded, because the tape also keeps the observations since its last snapshots, whose size varies.
+	pick := rand.New(rand.NewPCG(1, 2)).IntN
+	bots := match.Bots{Levels: slices.Repeat([]ai.Level{ai.Easy}, 6), Pick: func(cards.Seat) func(int) int { return pick }}
 	for m.Pending() != 0 {
-		_, err := m.Step(t.Context(), match.Bots{Levels: slices.Repeat([]ai.Level{ai.Easy}, 6)})
+		_, err := m.Step(t.Context(), bots)
 		require.NoError(t, err)
 	}
 	heap := func() int {
