@@ -4,6 +4,7 @@ import (
 	"iter"
 	"math/rand/v2"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"testing"
 
@@ -120,21 +121,33 @@ func testConstantsBugs(t *testing.T) {
 		{"an unneeded import", "", constants(fileTree{"g.go": missingImport + "const A, b = 1, absent.B\n"})},
 	})
 
-	for name, c := range map[string]struct {
-		files fileTree
-		want  string
-	}{
-		"an imported value": {fileTree{"g.go": "package g\nimport \"unicode/utf8\"\nconst A = utf8.UTFMax + 1\n"}, "A untyped int = 5\n"},
-		"an ignored file":   {fileTree{"a.go": "//go:build ignore\n\npackage main\n", "g.go": "package g\nconst A = 1\n"}, "A untyped int = 1\n"},
-	} {
-		t.Run(name, func(t *testing.T) { require.Equal(t, c.want, gametest.Constants(t, c.files.write(t))) })
-	}
+	t.Run("an ignored file", func(t *testing.T) {
+		dir := fileTree{"a.go": "//go:build ignore\n\npackage main\n", "g.go": "package g\nconst A = 1\n"}.write(t)
+		require.Equal(t, "A untyped int = 1\n", gametest.Constants(t, dir))
+	})
 	t.Run("a package of several files", func(t *testing.T) {
 		require.Contains(t, gametest.Constants(t, "../../core7"), "HandSize untyped int = 7\n")
 	})
-	t.Run("a type from the module", func(t *testing.T) {
-		require.Equal(t, "Viewer github.com/cardverse/rules/cards.Seat = -1\n", gametest.Constants(t, "testdata/dotted.v1"))
+	t.Run("an imported value", func(t *testing.T) {
+		dir := fileTree{"g.go": "package g\nimport \"unicode/utf8\"\nconst A = utf8.UTFMax + 1\n"}.write(t)
+		requireImportedConstants(t, dir, "A untyped int = 5\n")
 	})
+	t.Run("a type from the module", func(t *testing.T) {
+		requireImportedConstants(t, "testdata/dotted.v1", "Viewer github.com/cardverse/rules/cards.Seat = -1\n")
+	})
+}
+
+// requireImportedConstants checks constants that depend on an import. A cross-compiled test may run without the go
+// command, and Constants must then fail with that cause.
+func requireImportedConstants(t *testing.T, dir, want string) {
+	t.Helper()
+	if _, err := exec.LookPath("go"); err != nil {
+		var verdict recordingT
+		gametest.Constants(&verdict, dir)
+		require.Contains(t, verdict.failure, err.Error())
+		return
+	}
+	require.Equal(t, want, gametest.Constants(t, dir))
 }
 
 func testClausesBugs(t *testing.T) {
