@@ -30,6 +30,7 @@ type Step struct {
 // Serve calls afterAction on that goroutine after each action. Apart from that, m must not be used until [Table.Stop]
 // returns.
 func Serve(ctx context.Context, m match.Match, levels []ai.Level, pick func(n int) int, afterAction func()) *Table {
+	levels = slices.Clone(levels)
 	t := &Table{steps: make(chan Step), acts: make(chan match.Action)}
 	t.ctx, t.cancel = context.WithCancel(ctx)
 	go func() {
@@ -55,13 +56,22 @@ func (t *Table) play(m match.Match, levels []ai.Level, pick func(n int) int, aft
 				return err
 			}
 			afterAction()
-			select {
-			case t.steps <- Step{By: a.By(), Me: m.Look(person), action: a}:
-			case <-t.ctx.Done():
-			}
+			t.send(Step{By: a.By(), Me: m.Look(person), action: a})
 		}
 	}
 	return nil
+}
+
+// send delivers a step, unless the table has been stopped.
+func (t *Table) send(s Step) {
+	// A select chooses at random among ready cases, so alone it could drop one step of a deal and deliver the next.
+	if t.ctx.Err() != nil {
+		return
+	}
+	select {
+	case t.steps <- s:
+	case <-t.ctx.Done():
+	}
 }
 
 // next returns the next actions: a deal, a bot's action, or else the human player's action if it is legal.
@@ -96,7 +106,7 @@ func (t *Table) next(m match.Match, levels []ai.Level, pick func(n int) int, per
 func (t *Table) Context() context.Context { return t.ctx }
 
 // Steps returns the channel of steps, which is closed when the match ends or is stopped. It is unbuffered, so the
-// receiver sets the pace.
+// receiver sets the pace. No step is skipped, but a stopped table may not deliver the last ones.
 func (t *Table) Steps() <-chan Step { return t.steps }
 
 // Acts returns the channel for the human player's actions. The table receives from it when no bot can act, and drops

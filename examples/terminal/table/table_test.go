@@ -6,6 +6,7 @@ import (
 	"runtime"
 	"slices"
 	"testing"
+	"testing/synctest"
 
 	"github.com/stretchr/testify/require"
 
@@ -71,6 +72,50 @@ func TestStop(t *testing.T) {
 	require.Equal(t, 1, tape.End())
 	require.True(t, tape.View(0).(core7.View).Chosen(0))
 	require.Equal(t, []match.Document{core7.Observation{Kind: core7.Chosen, Seat: 0}}, tape.Seen(0, 1))
+}
+
+// A cancellation during a deal ends the steps at once, although the receiver is still waiting, and the deal is applied whole.
+func TestServe_CanceledDuringDeal(t *testing.T) {
+	const players = 6
+	for run := range 100 { // a select among ready cases is random
+		synctest.Test(t, func(t *testing.T) {
+			m, err := match.NewPresident(president.Default(players))
+			require.NoError(t, err)
+			ctx, cancel := context.WithCancel(t.Context())
+			defer cancel()
+			beforeCancel := run % players
+			tape := table.NewTape(m, func(match.View) int { return 1 }, cards.Spectator)
+			served := table.Serve(ctx, m, slices.Repeat([]ai.Level{ai.Easy}, players), nil, func() {
+				synctest.Wait() // for the receiver
+				if len(m.Actions()) > beforeCancel {
+					cancel()
+				}
+			})
+			for step := range served.Steps() {
+				tape.Add(step, true)
+			}
+			require.ErrorIs(t, served.Stop(), context.Canceled)
+			require.Equal(t, beforeCancel, tape.End())
+			require.Len(t, m.Actions(), players)
+		})
+	}
+}
+
+func TestCallerMayReuseSlices(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) { // fails if the table waits for a human player
+		m, err := match.NewCore7(core7.Default())
+		require.NoError(t, err)
+		levels, viewpoints := []ai.Level{ai.Easy, ai.Easy}, []cards.Seat{1}
+		tape := table.NewTape(m, func(match.View) int { return 1 }, viewpoints...)
+		served := table.Serve(t.Context(), m, levels, nil, func() {})
+		clear(levels)
+		clear(viewpoints)
+		for step := range served.Steps() {
+			tape.Add(step, true)
+		}
+		require.NoError(t, served.Stop())
+		require.Equal(t, m.Look(1).View(), tape.View(0))
+	})
 }
 
 // TestTape seeks at random during a live match, then checks that sampled steps show what each seat saw at the time.

@@ -2,6 +2,7 @@ package table
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/cardverse/rules/cards"
 	"github.com/cardverse/rules/examples/match"
@@ -36,7 +37,7 @@ type stepInfo struct {
 // NewTape returns a tape of m, positioned at its last step. It needs at least one viewpoint. The function round extracts
 // the round number from a view.
 func NewTape(m match.Match, round func(match.View) int, viewpoints ...cards.Seat) *Tape {
-	t := &Tape{viewpoints: viewpoints, round: round, last: m.At(0)}
+	t := &Tape{viewpoints: slices.Clone(viewpoints), round: round, last: m.At(0)}
 	t.recordStep(nil)
 	t.shown = t.restore(0)
 	for _, a := range m.Actions() {
