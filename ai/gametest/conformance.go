@@ -253,7 +253,7 @@ func (c *Conformance[S, V, A, E, O]) position(t T, s S, players int, model Model
 	for _, viewer := range (Match[S, A]{Players: players}).Viewers() {
 		v := s.View(viewer)
 		legal := v.AppendLegal(nil)
-		if !slices.Equal(legal, model.Legal(viewer)) {
+		if !equalActions(legal, model.Legal(viewer)) {
 			t.Fatalf("at %s seat %v has legal actions %v, but the model has %v", p.Notation, viewer, legal, model.Legal(viewer))
 		}
 		if c.Long > 0 && len(legal) >= c.Long && !whole {

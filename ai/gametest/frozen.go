@@ -2,6 +2,8 @@ package gametest
 
 import (
 	"encoding/json"
+	"errors"
+	"io/fs"
 	"math/big"
 	"os"
 	"reflect"
@@ -10,19 +12,23 @@ import (
 
 // Frozen asserts that text is backward compatible with a golden file of names, numbers or documents that users depend
 // on. Added lines and the changes that [Holds] allows are compatible, and are written to the file if update is set.
-// Any other change is written only if breaking is set.
+// Any other change, or a missing file, is written only if breaking is set.
 func Frozen(t T, file, text string, update, breaking bool) {
 	t.Helper()
 	data, err := os.ReadFile(file)
 	old := string(data)
 	switch compatible := extends(strings.Split(old, "\n"), strings.Split(text, "\n")); {
-	case err != nil && !breaking, old != text && !compatible && !breaking:
+	case errors.Is(err, fs.ErrNotExist) && !breaking:
+		t.Fatalf("%s is missing. Restore it, or if it is new, run with -break-compat to create it.", file)
+	case err != nil && !breaking:
+		t.Fatalf("cannot read the golden file: %v", err)
+	case old != text && !compatible && !breaking:
 		t.Fatalf("%s changed incompatibly: this BREAKS stored records, positions or documents, or code that compares codes, names "+
 			"and numbers.\nRevert the change, or give it a new version: of the text or JSON format if old data no longer parses "+
 			"the same way, otherwise of the module. Then run with -break-compat to rewrite the file.\n%s", file, difference(old, text))
 	case old != text && !update && !breaking:
 		t.Fatalf("%s changed compatibly; run with -update to rewrite it.\n%s", file, difference(old, text))
-	case old != text:
+	case old != text || err != nil:
 		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 			t.Fatalf("%v", err)
 		}

@@ -34,7 +34,7 @@ type Model[A any] interface {
 	Notation() string
 }
 
-// Game describes a game to the suite. Everything but Notation is optional.
+// Game describes a game to the suite. Set Notation; the other fields are optional.
 type Game[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any] struct {
 	// Notation writes a position as text. Different positions have different texts.
 	Notation func(S) string
@@ -89,44 +89,65 @@ var nonPlayers = [...]cards.Seat{cards.Chance, cards.Nobody, cards.MaxSeat + 1, 
 //   - each View agrees with the State and rejects other seats' actions
 //   - Model, if set, has the same position and legal actions
 //   - the notation round-trips through Parse, if set
+//
+// The checks of the model's position, of Parse and of changes in place need a Notation. If it lists large maps in
+// random order, a change in place that only reorders the text is not detected.
 func (g Game[S, V, A, E, O]) Play(t T, m Match[S, A]) {
 	t.Helper()
+	start := g.notation(m.Start)
 	m = g.withPlayers(m)
+	if g.modified(m.Start, start) { // withPlayers may replay the match, and a second sort, for example, would change nothing
+		t.Fatalf("at %s: replaying the match modified the state in place, to %s", start, g.notation(m.Start))
+		return
+	}
 	var model Model[A]
 	if g.Model != nil {
 		model = g.Model(m.Start)
 	}
 	s := m.Start
 	for i := 0; ; i++ {
-		if problem := g.position(s, m.Players, model); problem != "" {
-			t.Fatalf("after %d actions, at %s: %s", i, g.Notation(s), problem)
+		text := g.notation(s)
+		if problem := g.position(s, text, m.Players, model); problem != "" {
+			t.Fatalf("after %d actions, at %s: %s", i, text, problem)
 			return
 		}
 		if i == len(m.Actions) {
 			return
 		}
-		a := m.Actions[i]
-		next, _, err := s.Apply(a)
-		if err != nil || model != nil && !model.Apply(a) {
-			t.Fatalf("at %s: %v is refused by the State or the model (State error: %v)", g.Notation(s), a, err)
-			return
-		}
-		// position does not try the actions of the chance seat.
-		if fromNext, err := s.Next(a); err != nil || !reflect.DeepEqual(next, fromNext) {
-			t.Fatalf("at %s: Apply and Next disagree on %v (Next error: %v)", g.Notation(s), a, err)
+		next, problem := g.advance(s, text, m.Actions[i], model)
+		if problem != "" {
+			t.Fatalf("at %s: %s", text, problem)
 			return
 		}
 		s = next
 	}
 }
 
-// position describes the first invariant that a position violates, or returns "".
-func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
-	text := g.Notation(s)
-	if model != nil && model.Notation() != text {
+// advance applies an action of the match to s, whose notation is text, and to the model. It also describes the first
+// problem, if any. It repeats some checks of try, which never sees the actions of the chance seat.
+func (g Game[S, V, A, E, O]) advance(s S, text string, a A, model Model[A]) (next S, problem string) {
+	next, _, err := s.Apply(a)
+	if g.modified(s, text) {
+		return s, fmt.Sprintf("%v: Apply modified the state in place, to %s", a, g.notation(s))
+	}
+	fromNext, nextErr := s.Next(a)
+	switch {
+	case g.modified(s, text):
+		return s, fmt.Sprintf("%v: Next modified the state in place, to %s", a, g.notation(s))
+	case err != nil || model != nil && !model.Apply(a):
+		return s, fmt.Sprintf("%v is refused by the State or the model (State error: %v)", a, err)
+	case nextErr != nil || !reflect.DeepEqual(next, fromNext):
+		return s, fmt.Sprintf("Apply and Next disagree on %v (Next error: %v)", a, nextErr)
+	}
+	return next, ""
+}
+
+// position describes the first invariant that s violates, or returns "". The notation of s is text.
+func (g Game[S, V, A, E, O]) position(s S, text string, players int, model Model[A]) string {
+	if g.Notation != nil && model != nil && model.Notation() != text {
 		return "the model is at " + model.Notation()
 	}
-	if g.Parse != nil {
+	if g.Notation != nil && g.Parse != nil {
 		if read, err := g.Parse(text); err != nil || !reflect.DeepEqual(read, s) {
 			return fmt.Sprintf("notation does not round-trip: got %s, error %v", g.Notation(read), err)
 		}
@@ -145,7 +166,7 @@ func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
 			return fmt.Sprintf("View(%v).Seat() = %v", seat, view.Seat())
 		case s.Pending().Has(seat) != (len(list) > 0):
 			return fmt.Sprintf("seat %v has %d legal actions; pending: %v", seat, len(list), s.Pending())
-		case model != nil && !slices.Equal(model.Legal(seat), list):
+		case model != nil && !equalActions(model.Legal(seat), list):
 			return fmt.Sprintf("seat %v has legal actions %v, but the model has %v", seat, list, model.Legal(seat))
 		}
 		for _, a := range list {
@@ -153,7 +174,7 @@ func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
 				return fmt.Sprintf("%v is listed twice, or not an action of seat %v", a, seat)
 			}
 			legal[a] = true
-			if problem := g.try(s, a, players, true); problem != "" {
+			if problem := g.try(s, text, a, players, true); problem != "" {
 				return problem
 			}
 		}
@@ -168,27 +189,28 @@ func (g Game[S, V, A, E, O]) position(s S, players int, model Model[A]) string {
 			if a.By() == cards.Chance {
 				continue // too many to be listed
 			}
-			if problem := g.try(s, a, players, legal[a]); problem != "" {
+			if problem := g.try(s, text, a, players, legal[a]); problem != "" {
 				return problem
 			}
 		}
 	}
-	// Copies of a state share its slices and maps, so comparing them cannot detect this.
-	if !sameBytesInAnyOrder(g.Notation(s), text) {
-		return "a method modified the state in place; it was " + text
+	if g.modified(s, text) {
+		return "a method modified the state in place, to " + g.notation(s)
 	}
 	return ""
 }
 
-// sameBytesInAnyOrder compares two results of a Notation, which may list the entries of a map in random order.
-func sameBytesInAnyOrder(a, b string) bool {
-	sorted := func(text string) []byte { return slices.Sorted(slices.Values([]byte(text))) }
-	return a == b || slices.Equal(sorted(a), sorted(b))
+// equalActions reports whether two lists contain equal actions, which may be pointers. A nil list equals an empty one.
+func equalActions[A any](a, b []A) bool {
+	return slices.EqualFunc(a, b, func(x, y A) bool { return reflect.DeepEqual(x, y) })
 }
 
 // try checks the results of attempting an action. It describes the first problem, or returns "".
-func (g Game[S, V, A, E, O]) try(s S, a A, players int, legal bool) string {
+func (g Game[S, V, A, E, O]) try(s S, text string, a A, players int, legal bool) string {
 	next, events, err := s.Apply(a)
+	if g.modified(s, text) { // checked at once, because a second call could undo a swap
+		return fmt.Sprintf("a method modified the state in place, to %s; the last call was Apply(%v)", g.notation(s), a)
+	}
 	fromNext, nextErr := s.Next(a)
 	switch {
 	case (err == nil) != legal || (nextErr == nil) != legal:

@@ -260,6 +260,16 @@ func testFrozenBugs(t *testing.T) {
 			}
 		})
 	}
+	dir := t.TempDir()
+	missing := filepath.Join(dir, "names.txt")
+	checkVerdicts(t, []verdictCase{
+		{"an unreadable file", "cannot read", func(t gametest.T) { gametest.Frozen(t, dir, old, true, false) }},
+		{"a missing file", "is missing", func(t gametest.T) { gametest.Frozen(t, missing, old, true, false) }},
+		{"a created file", "", func(t gametest.T) {
+			gametest.Frozen(t, missing, old, false, true)
+			gametest.Frozen(t, missing, old, false, false)
+		}},
+	})
 }
 
 // Snap is a game in which two seats are pending, and the first action ends the match. A position is "open", "over", or

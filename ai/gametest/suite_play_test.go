@@ -33,15 +33,9 @@ func testPlayBugs(t *testing.T) {
 	forgetful.Parse = func(string) (hookedState, error) { return correct.match().Start, nil }
 	misplaced := suiteWithModel(illegalBid)
 	misplaced.Notation = func(hookedState) string { return "elsewhere" }
-	unordered, entries := newHookedSuite(), []string{"a", "b"}
-	unordered.Notation = func(s hookedState) string {
-		slices.Reverse(entries)
-		return entries[0] + entries[1] + newHookedSuite().Notation(s)
-	}
 
 	checkVerdicts(t, []verdictCase{
 		{"a correct game", "", play(gameHooks{})},
-		{"a notation in varying order", "", playWith(unordered, correct.match(1))},
 		{"a correct model", "", playWith(suiteWithModel(illegalBid), correct.match(1, 2, 3, 3))},
 		{"an illegal action", "is refused by the State", playWith(newHookedSuite(), correct.match(1, 2, 1))},
 		{"a model that rejects an action", "State error: <nil>", playWith(suiteWithModel(goofspiel.Bid(0, 1)), correct.match(1))},

@@ -11,6 +11,7 @@ import (
 // The suite detects planted bugs with the expected message, and passes correct code.
 func TestSuiteDetectsBugs(t *testing.T) {
 	t.Run("Play", testPlayBugs)
+	t.Run("Deck", testDeckBugs)
 	t.Run("Alike", testAlikeBugs)
 	t.Run("Discreet", testDiscreetBugs)
 	t.Run("Records", testRecordBugs)
