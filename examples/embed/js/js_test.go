@@ -266,12 +266,25 @@ func TestPackage_OneGame(t *testing.T) {
 		require.NoError(t, os.WriteFile(userFile, []byte(`{"name": "mine", "dependencies": {"cardverse-rules": "file:cardverse"}}`), 0o644))
 		require.ErrorContains(t, build.Package(filepath.Dir(userFile), ""), userFile+" belongs to another project")
 	}
+	foreign := t.TempDir()
+	write(t, foreign, "engine.wasm", "another engine")
+	write(t, foreign, "index.js", "")
+	require.ErrorContains(t, build.Package(foreign, ""), "index.js belongs to another project")
+
+	// The files that are removed before the second build, as for static hosting.
+	removed := map[string][]string{"core7": {"package.json", "README.md"}, "president": {"package.json"}}
 	sizes := map[string]int{}
 	for _, game := range []string{"", "core7", "president"} {
 		pkg := t.TempDir()
 		require.NoError(t, build.Package(pkg, game))
 		engine, err := os.ReadFile(filepath.Join(pkg, "engine.wasm"))
 		require.NoError(t, err)
+		for _, name := range removed[game] {
+			path := filepath.Join(pkg, name)
+			write(t, pkg, name, "This project uses cardverse-rules.")
+			require.ErrorContains(t, build.Package(pkg, game), path+" belongs to another project")
+			require.NoError(t, os.Remove(path))
+		}
 		require.NoError(t, build.Package(pkg, game))
 		rebuilt, err := os.ReadFile(filepath.Join(pkg, "engine.wasm"))
 		require.NoError(t, err)

@@ -71,14 +71,26 @@ func buildID(wasmExec string, dirs ...string) (string, error) {
 
 // checkNoOverwrite returns an error if the package would replace the files of another project.
 func checkNoOverwrite(out string) error {
-	manifest, _ := os.ReadFile(filepath.Join(out, "package.json"))
-	if strings.Contains(string(manifest), `"name": "cardverse-rules"`) {
+	read := func(name string) string {
+		data, _ := os.ReadFile(filepath.Join(out, name))
+		return string(data)
+	}
+	if strings.Contains(read("package.json"), `"name": "cardverse-rules"`) {
 		return nil
 	}
-	for _, name := range []string{"package.json", "README.md", "LICENSE", "index.js", "index.d.ts", "worker.js"} {
+	// For static hosting, people remove the manifest from our output, which the engine then identifies.
+	hasEngine := strings.Contains(read("engine.wasm"), "cardverse")
+	guarded := []string{"package.json"}
+	if !hasEngine || !strings.HasPrefix(read("README.md"), "# CORE7 and President for JavaScript\n") {
+		guarded = append(guarded, "README.md")
+	}
+	if !hasEngine {
+		guarded = append(guarded, "LICENSE", "index.js", "index.d.ts", "worker.js")
+	}
+	for _, name := range guarded {
 		path := filepath.Join(out, name)
 		if _, err := os.Stat(path); err == nil {
-			return fmt.Errorf("%s belongs to another project: choose an empty output directory", path)
+			return fmt.Errorf("%s belongs to another project: move it, or choose another directory", path)
 		}
 	}
 	return nil
