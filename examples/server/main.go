@@ -27,6 +27,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/cardverse/rules/examples/internal/clientdir"
 	"github.com/cardverse/rules/examples/narrate"
 	"github.com/cardverse/rules/examples/server/table"
 	"github.com/cardverse/rules/examples/web/page"
@@ -174,6 +175,9 @@ func buildPage(args []string) error {
 	case hasClient(dir):
 		warn("built nothing: %s already contains index.html, which may be from another version; build into a new directory", dir)
 	default:
+		if err := clientdir.Check(dir); err != nil {
+			return err
+		}
 		return page.Build(dir, clientAPI)
 	}
 	return nil

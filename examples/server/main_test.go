@@ -65,6 +65,18 @@ func TestPageCommand_BuildsNothing(t *testing.T) {
 	require.Equal(t, "old", string(kept))
 }
 
+func TestPageCommand_KeepsAnotherSite(t *testing.T) {
+	dir := t.TempDir()
+	style := filepath.Join(dir, "style.css")
+	require.NoError(t, os.WriteFile(style, []byte("mine"), 0o644))
+	for _, args := range [][]string{{"page", dir}, {"-page", dir, "-addr", "127.0.0.1:0", "-data", t.TempDir()}} {
+		require.ErrorContains(t, run(t.Context(), args), style+" belongs to another site")
+	}
+	files, err := os.ReadDir(dir)
+	require.NoError(t, err)
+	require.Len(t, files, 1)
+}
+
 // Outside the source tree, both commands that build the client give the cause, and only remedies that apply to them.
 func TestPageCommand_NoSources(t *testing.T) {
 	t.Setenv("GOWORK", "off")

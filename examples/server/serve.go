@@ -15,6 +15,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
+	"github.com/cardverse/rules/examples/internal/clientdir"
 	"github.com/cardverse/rules/examples/server/api"
 	"github.com/cardverse/rules/examples/server/house"
 	"github.com/cardverse/rules/examples/server/internal/permanent"
@@ -163,6 +164,10 @@ func (o *options) prepareClient() (remove func(), err error) {
 	}
 	if hasClient(o.page) {
 		return remove, nil
+	}
+	if err := clientdir.Check(o.page); err != nil {
+		remove()
+		return nil, fmt.Errorf("-page: %w", err)
 	}
 	if err := page.Build(o.page, clientAPI); err != nil {
 		remove()

@@ -6,7 +6,6 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"flag"
@@ -15,10 +14,10 @@ import (
 	"net/http"
 	"os"
 	"os/signal"
-	"path/filepath"
 	"syscall"
 	"time"
 
+	"github.com/cardverse/rules/examples/internal/clientdir"
 	"github.com/cardverse/rules/examples/web/page"
 )
 
@@ -65,12 +64,10 @@ func run(addr, export string) error {
 	return nil
 }
 
-// exportClient writes the client to dir, unless that would replace another site's index.html.
+// exportClient writes the client to dir, unless that would replace another site's files.
 func exportClient(dir string) error {
-	const marker = `<main id="page">` // every release's page contains it
-	index := filepath.Join(dir, "index.html")
-	if text, err := os.ReadFile(index); err == nil && !bytes.Contains(text, []byte(marker)) {
-		return fmt.Errorf("%s belongs to another site: remove it, or choose another directory", index)
+	if err := clientdir.Check(dir); err != nil {
+		return err
 	}
 	return page.Build(dir, "")
 }

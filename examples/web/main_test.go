@@ -1,11 +1,15 @@
 package main
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/examples/internal/clientdir"
 )
 
 func TestExportReplacesOnlyItsOwnPage(t *testing.T) {
@@ -21,4 +25,39 @@ func TestExportReplacesOnlyItsOwnPage(t *testing.T) {
 	require.NoError(t, os.WriteFile(index, own, 0o644))
 	require.NoError(t, run("", dir))
 	require.FileExists(t, filepath.Join(dir, "style.css"))
+
+	// Another site's file is safe under every name that the client uses.
+	written, err := os.ReadDir(dir)
+	require.NoError(t, err)
+	hashed := regexp.MustCompile(`\.[0-9a-f]{12}\.`)
+	for _, file := range written {
+		if hashed.MatchString(file.Name()) {
+			continue
+		}
+		site := t.TempDir()
+		path := filepath.Join(site, file.Name())
+		require.NoError(t, os.WriteFile(path, []byte(`import "cardverse-rules"`), 0o644))
+		require.ErrorContains(t, run("", site), path+" belongs to another site")
+		left, err := os.ReadDir(site)
+		require.NoError(t, err)
+		require.Len(t, left, 1)
+	}
+
+	// Our output is recognized without its page: after an interrupted build, and without source maps.
+	require.NoError(t, os.Remove(index))
+	for _, pattern := range []string{"engine*", "*.map"} {
+		partial := t.TempDir()
+		require.NoError(t, os.CopyFS(partial, os.DirFS(dir)))
+		names, err := fs.Glob(os.DirFS(partial), pattern)
+		require.NoError(t, err)
+		require.NotEmpty(t, names)
+		for _, name := range names {
+			require.NoError(t, os.Remove(filepath.Join(partial, name)))
+		}
+		require.NoError(t, clientdir.Check(partial), pattern)
+	}
+
+	unrelated := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(unrelated, "robots.txt"), nil, 0o644))
+	require.NoError(t, clientdir.Check(unrelated))
 }
