@@ -43,7 +43,7 @@ type Border struct {
 
 // New returns a Border that serves the given games. Omitting a game makes the program smaller.
 func New(games ...Game) *Border {
-	return &Border{games: games, matches: map[int]*table{}, running: map[any]map[*context.CancelFunc]bool{}}
+	return &Border{games: slices.Clone(games), matches: map[int]*table{}, running: map[any]map[*context.CancelFunc]bool{}}
 }
 
 // request contains the parser and the context of one call.

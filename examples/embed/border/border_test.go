@@ -233,3 +233,11 @@ func checkReplayViews(t *rapid.T, b *border.Border, match any, seats []int, play
 		"action": record["record"].(object)["actions"].([]any)[0]})["refusal"].(object)["reason"])
 	require.Equal(t, "nobody", send(t, b, object{"type": "run", "match": replay})["waits"])
 }
+
+func TestNew_CopiesGames(t *testing.T) {
+	games := []border.Game{border.Core7()}
+	b := border.New(games...)
+	want := send(t, b, object{"type": "about"})
+	games[0] = border.President()
+	require.Equal(t, want, send(t, b, object{"type": "about"}))
+}

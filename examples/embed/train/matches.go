@@ -160,7 +160,7 @@ func newMatches[T any, P interface {
 	}
 	m := &Matches{
 		shape:  Shape{Rows: o.Rows, Seats: seats, Actions: actions, Observation: sizeOf(fields), Fields: fields},
-		levels: o.Seats,
+		levels: slices.Clone(o.Seats),
 		seed:   mix(o.Seed),
 		ctx:    context.Background(),
 	}

@@ -393,18 +393,35 @@ func TestSet_StartAndTermination(t *testing.T) {
 	}
 }
 
+func TestNew_CopiesSeats(t *testing.T) {
+	seats := []ai.Level{0, ai.Easy, ai.Easy, ai.Easy}
+	m, a := fourPlayers(t, Options{Rows: 1, Seats: seats})
+	slices.Reverse(seats)
+	actions := make([]int64, 1)
+	m.Sample(actions)
+	require.NoError(t, m.Step(t.Context(), actions, a))
+	require.Equal(t, []int8{0}, a.Seats)
+}
+
 // A step allocates only for deals.
 func TestStep_Allocations(t *testing.T) {
 	m, a := fourPlayers(t, Options{Rows: 64, Threads: 1})
 	require.NoError(t, m.Set(0, scriptedDeal))
 	actions := make([]int64, 64)
-	perStep := testing.AllocsPerRun(2000, func() {
-		m.Sample(actions)
-		if err := m.Step(context.Background(), actions, a); err != nil {
-			t.Fatal(err)
+	var deals int
+	total := testing.AllocsPerRun(1, func() { // one run, because an average would be rounded down
+		deals = 0
+		for range 2000 {
+			m.Sample(actions)
+			if err := m.Step(context.Background(), actions, a); err != nil {
+				t.Fatal(err)
+			}
+			for _, over := range a.Over {
+				deals += int(over)
+			}
 		}
 	})
-	require.LessOrEqual(t, perStep, 2.0, "64 matches average less than one deal per step")
+	require.LessOrEqual(t, int(total), deals+len(actions), "one allocation per deal, and one per row for a growing history")
 }
 
 // must returns a function that unwraps the result of a call that returns text.
