@@ -7,6 +7,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -68,6 +69,23 @@ func TestTrain(t *testing.T) {
 			}
 		}
 	}
+}
+
+// The output is checked before the training, and the check changes nothing, in case the training is interrupted.
+func TestOutputIsCheckedFirst(t *testing.T) {
+	dir := t.TempDir()
+	for _, out := range []string{filepath.Join(dir, "missing", "weights.bin"), dir} {
+		require.ErrorContains(t, run(1, 1, 100_000_000, out), out) // this training would outlast the test's timeout
+	}
+	out := filepath.Join(dir, "weights.bin")
+	require.NoError(t, checkWritable(out))
+	require.NoFileExists(t, out)
+	require.NoError(t, os.WriteFile(out, []byte("old"), 0o644))
+	require.NoError(t, checkWritable(out))
+	kept, err := os.ReadFile(out)
+	require.NoError(t, err)
+	require.Equal(t, "old", string(kept))
+	require.NoError(t, checkWritable(os.DevNull))
 }
 
 func BenchmarkStep(b *testing.B) {

@@ -14,8 +14,10 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"io/fs"
 	"math"
 	"os"
+	"path/filepath"
 	"time"
 
 	"github.com/cardverse/rules/ai/presidentbot/internal/sim"
@@ -37,6 +39,11 @@ func run(seed uint64, passes, rounds int, out string) error {
 	if passes < 1 || rounds < 1 || rounds > math.MaxInt>>passes {
 		return errors.New("-passes and -rounds must be positive, and their total must fit in an int")
 	}
+	if out != "" {
+		if err := checkWritable(out); err != nil {
+			return err
+		}
+	}
 	// The passes are trained as one run, whose length is rounds + 2*rounds + 4*rounds + ..., with a term for each pass.
 	totalRounds := (rounds << passes) - rounds
 	weights := train(seed, totalRounds, os.Stderr).encode()
@@ -45,6 +52,27 @@ func run(seed uint64, passes, rounds int, out string) error {
 	}
 	_, err := os.Stdout.Write(weights)
 	return err
+}
+
+// checkWritable returns an error if a file cannot be written. It leaves the file as it is, or absent.
+func checkWritable(path string) error {
+	info, err := os.Stat(path)
+	exists := err == nil
+	if exists && info.Mode()&fs.ModeNamedPipe != 0 {
+		return nil // closing a pipe would end its reader's input
+	}
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE, 0o644)
+	if err != nil {
+		return err
+	}
+	if err := file.Close(); err != nil || exists {
+		return err
+	}
+	created, err := filepath.EvalSymlinks(path) // a link to the new file must stay
+	if err != nil {
+		return err
+	}
+	return os.Remove(created)
 }
 
 // train trains for a number of rounds, and reports its progress.
