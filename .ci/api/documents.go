@@ -93,7 +93,7 @@ type schema struct {
 
 func (s *schema) UnmarshalJSON(data []byte) error {
 	s.never = string(data) == "false"
-	if s.never {
+	if s.never || string(data) == "true" { // true is the empty schema
 		return nil
 	}
 	type withoutMethods schema

@@ -438,3 +438,26 @@ func TestSlowClients(t *testing.T) {
 		conn.Close()
 	}
 }
+
+// Generators such as openapi-typescript treat an object as empty unless it lists or explicitly allows properties.
+func TestDescription_NoEmptyObjects(t *testing.T) {
+	var check func(path string, value any)
+	check = func(path string, value any) {
+		switch value := value.(type) {
+		case []any:
+			for _, item := range value {
+				check(path, item)
+			}
+		case object:
+			if value["type"] == "object" && value["properties"] == nil {
+				assert.NotEmpty(t, value["additionalProperties"], path)
+			}
+			for name, field := range value {
+				check(path+"/"+name, field)
+			}
+		}
+	}
+	var description any
+	require.NoError(t, json.Unmarshal(api.Description, &description))
+	check("#", description)
+}
