@@ -53,7 +53,13 @@ func TestAlloc_NothingOnTheHotPath(t *testing.T) {
 			allocs(0, "View.Pending", func() { sink.seats = v.Pending() })
 			allocs(0, "View.Result", func() { sink.result, _ = v.Result() })
 			allocs(1, "View.MarshalJSON", func() { sink.text, sink.err = v.MarshalJSON() })
-			allocs(0, "Sample", func() { sink.state = v.Sample(pick) })
+			allocs(0, "Sample", func() {
+				// Each run takes the same samples, because AllocsPerRun rounds its average down.
+				n = 0
+				for range 20 {
+					sink.state = v.Sample(pick)
+				}
+			})
 
 			// Try all legal actions, and actions that are illegal for various reasons.
 			tries := append(s.AppendLegal(nil, seat), core7.Action{},

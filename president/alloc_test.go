@@ -67,7 +67,13 @@ func TestAlloc_NothingOnTheHotPath(t *testing.T) {
 			allocs(0, "View.Result", func() { sink.result, _ = v.Result() })
 			allocs(0, "View.Unseen and Known", func() { sink.set = v.Unseen() | v.Known(2) | v.Gave() | v.Got() })
 			allocs(1, "View.MarshalJSON", func() { sink.text, sink.err = v.MarshalJSON() })
-			allocs(0, "Sample", func() { sink.state = v.Sample(pick) })
+			allocs(0, "Sample", func() {
+				// Each run takes the same samples, because AllocsPerRun rounds its average down.
+				n = 0
+				for range 20 {
+					sink.state = v.Sample(pick)
+				}
+			})
 
 			// Try a sample of the legal actions, and actions that are illegal in some phase.
 			tries := []president.Action{

@@ -97,7 +97,7 @@ func laterPositions(t *testing.T, n, rounds int) (list []position) {
 		for skip := 4*rules.Players + random.IntN(2*rules.Players); match.Pending() != 0; skip-- {
 			seat := match.Pending().First()
 			if skip <= 0 && len(match.View(seat).AppendDistinct(nil)) > 1 {
-				list = append(list, position{match.State(), seat, match.Observations(seat, 0)})
+				list = append(list, position{state: match.State(), seat: seat, past: match.Observations(seat, 0)})
 				break
 			}
 			step(match)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"math/rand/v2"
 	"runtime"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -66,14 +67,42 @@ func TestLegalEverywhere(t *testing.T) {
 	}
 }
 
-// A bot's choice does not change when the hidden cards are dealt in another way that is consistent with its view.
+// redealt returns a match with the public actions of m, in which the current round is dealt so that it leads to other.
+func redealt(t *testing.T, m position, other president.State) *president.Host {
+	rules := m.state.Rules()
+	actions := slices.Clone(m.actions)
+	for i, a := range slices.Backward(actions) {
+		v := other.View(a.Seat())
+		switch a.Kind() {
+		case president.KindReturn:
+			actions[i] = president.Return(a.Seat(), v.Gave())
+		case president.KindDeal:
+			afterExchange := v.Hand() | other.Shown(a.Seat())
+			dealt := (afterExchange | v.Gave()) &^ v.Got()
+			if dealt.Len() != a.Cards().Len() { // the seat gave first, and got some of those cards back
+				dealt |= v.Gave()
+			}
+			actions[i] = president.Deal(a.Seat(), dealt)
+		}
+		if a.Kind() == president.KindDeal && a.Seat() == 0 { // the round's first action
+			break
+		}
+	}
+	match, err := president.Record{Rules: rules, Actions: actions}.Host()
+	require.NoError(t, err)
+	require.True(t, match.State() == other)
+	return match
+}
+
+// A bot's choice and history do not change when the hidden cards are dealt in another way that is consistent with its view.
 func TestP28_IgnoresHiddenCards(t *testing.T) {
 	random := rand.New(rand.NewPCG(30, 2))
 	differ, n := 0, 0
 	forEachPositionWith(t, 30, 30, presidenttest.Rules, func(m position) {
 		v := m.state.View(m.seat)
-		other := v.Sample(random.IntN)
-		if other != m.state {
+		other := redealt(t, m, v.Sample(random.IntN))
+		otherPast := other.Observations(m.seat, 0)
+		if other.State() != m.state {
 			differ++
 		}
 		n++
@@ -83,10 +112,11 @@ func TestP28_IgnoresHiddenCards(t *testing.T) {
 			}
 			want, err := newBot(t, level, 5).Choose(background, v, m.past)
 			require.NoError(t, err)
-			got, err := newBot(t, level, 5).Choose(background, other.View(m.seat), m.past)
+			got, err := newBot(t, level, 5).Choose(background, other.View(m.seat), otherPast)
 			require.NoError(t, err)
 			require.Equal(t, want, got, "%v in %s", level, m.state.Notation())
 		}
+		require.Equal(t, m.past, otherPast)
 	})
 	require.Greater(t, differ, 1000)
 }
@@ -317,10 +347,12 @@ func TestNoAllocations(t *testing.T) {
 	forEachPosition(t, 7, 8, func(m position) { views = append(views, m.state.View(m.seat)) })
 	require.Greater(t, len(views), 200)
 	for _, level := range []ai.Level{ai.Random, ai.Easy, ai.Normal, ai.Hard} {
-		b, i := newBot(t, level, 1), 0
-		require.Zero(t, testing.AllocsPerRun(2000, func() {
-			_, _ = b.Choose(background, views[i%len(views)], nil)
-			i++
+		b := newBot(t, level, 1)
+		// Each run covers all views, because AllocsPerRun rounds its average down.
+		require.Zero(t, testing.AllocsPerRun(5, func() {
+			for _, v := range views {
+				_, _ = b.Choose(background, v, nil)
+			}
 		}), "%v", level)
 	}
 }

@@ -28,6 +28,8 @@ type position struct {
 	state president.State
 	seat  cards.Seat
 	past  []president.Observation
+
+	actions []president.Action // all actions that led to state
 }
 
 // forEachPosition calls do for each decision in random matches of three to six players without house rules. The matches
@@ -46,7 +48,8 @@ func forEachPositionWith(t testing.TB, seed uint64, matches int, rulesOf func(pi
 	for range matches {
 		rules := rulesOf(random.IntN)
 		past := make([][]president.Observation, rules.Players)
-		for step, err := range presidenttest.Match(rules, random.IntN).Replay() {
+		record := presidenttest.Match(rules, random.IntN)
+		for step, err := range record.Replay() {
 			require.NoError(t, err)
 			for seat := range past {
 				for _, e := range step.Events {
@@ -55,7 +58,7 @@ func forEachPositionWith(t testing.TB, seed uint64, matches int, rulesOf func(pi
 			}
 			for seat := range step.State.Pending().All() {
 				if seat != cards.Chance {
-					do(position{step.State, seat, past[seat]})
+					do(position{step.State, seat, past[seat], record.Actions[:step.Index+1]})
 				}
 			}
 		}
