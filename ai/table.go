@@ -32,6 +32,10 @@ type Table[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event
 	// returns holds up the match. The bot's context expires after Limit, and it
 	// fails with [ErrStalled] after 2*Limit. With a Limit, the bot runs on its own
 	// goroutine, where runtime.Goexit, as in t.Fatal, counts as a panic.
+	//
+	// Under GOOS=js, no timer fires during a search, so neither Limit nor a deadline
+	// stops a bot. In WebAssembly, use presidentbot's Budget.Time or a fixed amount
+	// of work.
 	Limit time.Duration
 	// Watch, if set, is called after each action.
 	Watch func(Move[S, A, E])

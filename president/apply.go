@@ -56,7 +56,9 @@ type actionEffects struct {
 
 // step applies a legal action in place. For an illegal one it returns the reason and leaves s unchanged.
 func (s *State) step(a Action) (effects actionEffects, reason Reason) {
-	if s.phase == Playing && s.turn == a.seat { // the common case skips the general checks
+	// This branch is the only place that plays or passes. Its condition is that of checkTurn, so check rejects every play
+	// or pass that gets past it.
+	if s.phase == Playing && s.turn == a.seat {
 		switch a.kind {
 		case KindPlay:
 			hand := s.locations.hand(a.seat)
