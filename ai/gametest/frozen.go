@@ -19,7 +19,7 @@ func Frozen(t T, file, text string, update, breaking bool) {
 	old := string(data)
 	switch compatible := extends(strings.Split(old, "\n"), strings.Split(text, "\n")); {
 	case errors.Is(err, fs.ErrNotExist) && !breaking:
-		t.Fatalf("%s is missing. Restore it, or if it is new, run with -break-compat to create it.", file)
+		t.Fatalf("%s is missing. Restore it, or if it is new, create it by setting breaking (-break-compat).", file)
 	case err != nil && !breaking:
 		t.Fatalf("cannot read the golden file: %v", err)
 	case old != text && !compatible && !breaking:

@@ -90,13 +90,14 @@ var nonPlayers = [...]cards.Seat{cards.Chance, cards.Nobody, cards.MaxSeat + 1, 
 //   - Model, if set, has the same position and legal actions
 //   - the notation round-trips through Parse, if set
 //
-// The checks of the model's position, of Parse and of changes in place need a Notation. If it lists large maps in
-// random order, a change in place that only reorders the text is not detected.
+// The checks of the model's position, of Parse and of changes in place need a Notation. If it lists maps in
+// random order, a change in place that only reorders the text may go undetected.
 func (g Game[S, V, A, E, O]) Play(t T, m Match[S, A]) {
 	t.Helper()
 	start := g.notation(m.Start)
 	m = g.withPlayers(m)
-	if g.modified(m.Start, start) { // withPlayers may replay the match, and a second sort, for example, would change nothing
+	// withPlayers may replay the match. The later checks would then miss an idempotent change, such as sorting a hand.
+	if g.modified(m.Start, start) {
 		t.Fatalf("at %s: replaying the match modified the state in place, to %s", start, g.notation(m.Start))
 		return
 	}

@@ -17,26 +17,25 @@ func (g Game[S, V, A, E, O]) modified(s S, before string) bool {
 	if now == before {
 		return false
 	}
-	return !sameBytesInAnyOrder(now, before) || !g.mayRenderAs(s, before)
-}
-
-// mayRenderAs reports whether a Notation that iterates over maps could return text. It renders s until it finds the text,
-// or sees too many different orders to expect a particular one.
-func (g Game[S, V, A, E, O]) mayRenderAs(s S, text string) bool {
-	// A map of two entries has its rarer order 1 time in 8, so three have 8 orders, the rarest of them 1 time in 512.
-	const maxOrders, maxCalls = 8, 10_000
-	seen := map[string]bool{}
+	// A Notation that iterates over maps varies from call to call, so look for such variation before blaming the state.
+	// One map's rarest order appears within maxCalls. With more than two orders there may be several maps, whose
+	// combinations can be too rare to repeat.
+	const maxCalls, maxOrders = 10_000, 2
+	reordered := sameBytesInAnyOrder(now, before)
+	orders := map[string]bool{}
 	for range maxCalls {
-		seen[g.notation(s)] = true
-		if seen[text] || len(seen) > maxOrders {
-			return true
+		text := g.notation(s)
+		orders[text] = true
+		bytesVary := !sameBytesInAnyOrder(text, now)
+		if text == before || bytesVary || reordered && len(orders) > maxOrders {
+			return false
 		}
 	}
-	return false
+	return true
 }
 
 // sameBytesInAnyOrder reports whether b is a permutation of a.
 func sameBytesInAnyOrder(a, b string) bool {
 	sorted := func(text string) []byte { return slices.Sorted(slices.Values([]byte(text))) }
-	return slices.Equal(sorted(a), sorted(b))
+	return a == b || slices.Equal(sorted(a), sorted(b))
 }

@@ -3,6 +3,7 @@ package gametest_test
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -93,14 +94,14 @@ func (m *deckModel) Legal(seat cards.Seat) []*deckAction {
 }
 
 // notationWithMaps returns a Notation that also lists the keys of several maps, in iteration order.
-func notationWithMaps(maps, keys int) func(deckState) string {
+func notationWithMaps(count, keys int) func(deckState) string {
 	set := map[int]bool{}
 	for key := range keys {
 		set[key] = true
 	}
 	return func(s deckState) string {
 		var text strings.Builder
-		for range maps {
+		for range count {
 			for key := range set {
 				fmt.Fprint(&text, key, " ")
 			}
@@ -118,10 +119,10 @@ func testDeckBugs(t *testing.T) {
 			g.Play(t, deckMatch{Start: start(bug), Players: 1, Actions: []*deckAction{deal, draw}})
 		}
 	}
-	playInRandomOrder := func(maps, keys int) func(gametest.T) {
+	playInRandomOrder := func(count, keys int) func(gametest.T) {
 		return func(t gametest.T) {
 			for range 100 {
-				play(deckSuite{Notation: notationWithMaps(maps, keys)}, nil)(t)
+				play(deckSuite{Notation: notationWithMaps(count, keys)}, nil)(t)
 			}
 		}
 	}
@@ -159,6 +160,16 @@ func testDeckBugs(t *testing.T) {
 		{"a map whose order usually repeats", "", playInRandomOrder(1, 2)},
 		{"maps with a rare order", "", playInRandomOrder(3, 2)},
 		{"maps whose order never repeats", "", playInRandomOrder(8, 13)},
+		{"bytes that depend on the order", "", func(t gametest.T) {
+			hand := map[string]bool{"S2": true, "S3": true, "H4": true}
+			withRuns := func(s deckState) string {
+				text := strings.Join(slices.Collect(maps.Keys(hand)), "")
+				return strings.Replace(text, "S2S3", "S23", 1) + s.Notation()
+			}
+			for range 100 {
+				play(deckSuite{Notation: withRuns}, nil)(t)
+			}
+		}},
 		{"a small map and a rotated deck", inPlace, play(deckSuite{Notation: notationWithMaps(1, 2)}, &deckBug{draw.Seat, rotate})},
 		{"large maps and an erased deck", inPlace, play(deckSuite{Notation: notationWithMaps(8, 13)}, &deckBug{draw.Seat, erase})},
 		{"an erased deck, without Players", inPlace, func(t gametest.T) {
