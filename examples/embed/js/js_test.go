@@ -266,10 +266,12 @@ func TestPackage_OneGame(t *testing.T) {
 		require.NoError(t, os.WriteFile(userFile, []byte(`{"name": "mine", "dependencies": {"cardverse-rules": "file:cardverse"}}`), 0o644))
 		require.ErrorContains(t, build.Package(filepath.Dir(userFile), ""), userFile+" belongs to another project")
 	}
-	foreign := t.TempDir()
-	write(t, foreign, "engine.wasm", "another engine")
-	write(t, foreign, "index.js", "")
-	require.ErrorContains(t, build.Package(foreign, ""), "index.js belongs to another project")
+	for engine, index := range map[string]string{"another engine": `import "./engine.js"`, "a copy of cardverse": "a site's bundle"} {
+		site := t.TempDir()
+		write(t, site, "engine.wasm", engine)
+		write(t, site, "index.js", index)
+		require.ErrorContains(t, build.Package(site, ""), "index.js belongs to another project")
+	}
 
 	// The files that are removed before the second build, as for static hosting.
 	removed := map[string][]string{"core7": {"package.json", "README.md"}, "president": {"package.json"}}

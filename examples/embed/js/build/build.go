@@ -78,13 +78,16 @@ func checkNoOverwrite(out string) error {
 	if strings.Contains(read("package.json"), `"name": "cardverse-rules"`) {
 		return nil
 	}
-	// For static hosting, people remove the manifest from our output, which the engine then identifies.
-	hasEngine := strings.Contains(read("engine.wasm"), "cardverse")
+	// For static hosting, people remove the manifest from our output. The engine alone does not identify the rest,
+	// because sites copy it next to their own bundle.
+	isOurBuild := strings.Contains(read("engine.wasm"), "cardverse") && strings.Contains(read("index.js"), `"./engine.js"`)
+	heading, _, _ := strings.Cut(read("README.md"), "\n")
+	isOurReadme := heading == "# CORE7 and President for JavaScript" || heading == "# cardverse-rules" // the latter in v1
 	guarded := []string{"package.json"}
-	if !hasEngine || !strings.HasPrefix(read("README.md"), "# CORE7 and President for JavaScript\n") {
+	if !isOurBuild || !isOurReadme {
 		guarded = append(guarded, "README.md")
 	}
-	if !hasEngine {
+	if !isOurBuild {
 		guarded = append(guarded, "LICENSE", "index.js", "index.d.ts", "worker.js")
 	}
 	for _, name := range guarded {
