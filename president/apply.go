@@ -56,8 +56,8 @@ type actionEffects struct {
 
 // step applies a legal action in place. For an illegal one it returns the reason and leaves s unchanged.
 func (s *State) step(a Action) (effects actionEffects, reason Reason) {
-	// This branch is the only place that plays or passes. Its condition is that of checkTurn, so check rejects every play
-	// or pass that gets past it.
+	// This branch is the only place that plays or passes. Any other play or pass is out of turn or in another phase, so
+	// check rejects it.
 	if s.phase == Playing && s.turn == a.seat {
 		switch a.kind {
 		case KindPlay:
