@@ -1,13 +1,17 @@
 package main
 
 import (
+	"encoding/json"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"sync"
 	"testing"
 
+	"github.com/chromedp/cdproto/accessibility"
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/president"
 )
 
 var npmInstall = sync.OnceValues(func() ([]byte, error) {
@@ -130,4 +134,33 @@ func TestAccessibility(t *testing.T) {
 		b.finish()
 		check("duel")
 	}
+}
+
+// Sentences that a phone has no room for are still in the accessibility tree, and the focus survives the end of the match.
+func TestAccessibility_LogAndFocus(t *testing.T) {
+	t.Parallel()
+	b := open(t, display{width: 390, height: 750, language: "en", theme: "light", reducedMotion: true, rounds: 1})
+	b.awaitEngine()
+	b.resumeAsSeat0(findRecordWithRules(t, president.Default(5), func(s president.State) bool {
+		end, err := s.Next(president.Play(0, s.Hand(0)))
+		return err == nil && s.Hand(0).Len() == 1 && end.Phase() == president.Over
+	}))
+	b.click(".at-hint") // hints hide sentences too
+	b.text(".hints ol")
+	var names []string
+	for _, node := range call(b, accessibility.GetFullAXTree, accessibility.GetFullAXTreeParams{}).Nodes {
+		var name string
+		if !node.Ignored && node.Name != nil && json.Unmarshal(node.Name.Value, &name) == nil {
+			names = append(names, name)
+		}
+	}
+	sentences := b.texts(".story p")
+	require.Greater(t, len(sentences), 10)
+	require.Subset(t, names, sentences)
+	require.Equal(t, sentences[:len(sentences)-1], b.hiddenTexts(".story p"), "only the last sentence is displayed")
+
+	b.press(".at-play")
+	b.text(".result.over")
+	b.settle()
+	require.True(t, eval[bool](b, `document.activeElement.matches(".result .main")`), "Play again has the focus")
 }

@@ -89,6 +89,8 @@ type profile struct {
 	server      *httptest.Server
 	routes      atomic.Pointer[map[string]http.HandlerFunc] // replacements for the client's files, by path
 	tabs        []*browser
+
+	workerScript atomic.Value // a string that runs before the client's worker
 }
 
 // A browser is one tab. Its test fails if the tab logs to the console or contacts another host.
@@ -137,6 +139,7 @@ func newProfile(t *testing.T, d display, profileSeed uint64) *profile {
 	require.NoError(t, err)
 	p := &profile{T: t, display: d, seed: profileSeed, clockOffset: time.Until(today)}
 	p.override(nil)
+	p.workerScript.Store("")
 	files := site.Handler(dir)
 	p.server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		unversioned := versionInName.ReplaceAllString(r.URL.Path, ".")
@@ -147,7 +150,7 @@ func newProfile(t *testing.T, d display, profileSeed uint64) *profile {
 			w.WriteHeader(http.StatusNoContent)
 		case unversioned == "/worker.js":
 			w.Header().Set("Content-Type", "text/javascript")
-			_, _ = w.Write(append([]byte(seedWorker), worker...))
+			_, _ = w.Write(append([]byte(seedWorker+p.workerScript.Load().(string)), worker...))
 		default:
 			files.ServeHTTP(w, r)
 		}

@@ -43,6 +43,22 @@ func TestInvite_Listing(t *testing.T) {
 	}
 }
 
+// A table has one level: that of all opponents if they agree, and otherwise the one under "Opponents".
+func TestInvite_Level(t *testing.T) {
+	t.Parallel()
+	b := open(t, phone, fakeServerScript)
+	b.click("input[value=normal]")
+	for i, want := range []string{"normal", "normal", "expert"} {
+		eval[any](b, fmt.Sprintf(`document.querySelector("[name='level %d']").value = "expert"`, i+1))
+		b.click(".invite")
+		request := fmt.Sprintf("%s[%d]", posts, i)
+		b.until(request)
+		require.Equal(t, want, eval[string](b, request+`.body.level`))
+		eval[any](b, request+`.respond({ message: "refused" }, 400)`)
+		b.click(closeNoticeButton)
+	}
+}
+
 // Open, join and start keep their idempotency key until the outcome is known.
 func TestInvite_Retry(t *testing.T) {
 	t.Parallel()

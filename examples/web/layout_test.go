@@ -238,3 +238,26 @@ const blueCards = `[...document.querySelectorAll(".hand .card")].filter((card) =
 	const [red, , blue] = canvas.getImageData(0, 0, 1, 1).data;
 	return blue > red + 30;
 }).map((card) => card.textContent)`
+
+// Two rows of seats and a long list of house rules leave the least room for the pile.
+func TestLayout_CrowdedTable(t *testing.T) {
+	t.Parallel()
+	b := open(t, phone)
+	b.awaitEngine()
+	for _, players := range []int{6, 5} {
+		rules, err := president.ParseRules(fmt.Sprintf("%dx3+last,opener=3c,reenter,equal=skips,enders=8,penalty", players))
+		require.NoError(t, err)
+		b.resumeAsSeat0(findRecordWithRules(t, rules, func(s president.State) bool {
+			top, _ := s.Top()
+			return s.Round() == 1 && s.Turn() == 0 && top.Len() > 1 && s.Hand(0).Len() > 7
+		}))
+		eval[any](b, `document.querySelector(".guide button")?.click()`)
+		for _, size := range [][2]int64{{450, 715}, {375, 667}, {390, 715}, {430, 769}} {
+			name := fmt.Sprintf("%dx%d-crowded-%d", size[0], size[1], players)
+			b.display.width, b.display.height = size[0], size[1]
+			b.resize(b.display.width)
+			assert.Empty(t, b.hiddenTexts(".pile .set:last-of-type :is(.face, .by)"), name)
+			b.screenshot(name)
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -299,6 +300,25 @@ func watchTable(t *testing.T) *fakeTable {
 	table.until(requestedRoutes + `.includes("GET events")`)
 	table.deal(1)
 	return table
+}
+
+// Without the engine, a table cannot explain why a card is unplayable, which is no error.
+func TestOnline_NoEngine(t *testing.T) {
+	t.Parallel()
+	p := newProfile(t, phone, *seed)
+	p.override(map[string]http.HandlerFunc{"/engine.bin": http.NotFound})
+	table := &fakeTable{browser: p.tab("/#one", fakeServerScript)}
+	table.until(requestedRoutes + `.includes("GET events")`)
+	table.deal(1)
+	for range 3 {
+		table.act("play")
+	}
+	table.acted++
+	table.sendEvent(30)
+	table.until(`probe.sent.check > 0 && !probe.awaits("check")`)
+	table.click(".at-pass")
+	table.until(requestedRoutes + `.includes("POST actions")`)
+	require.Empty(t, table.text("#notice"))
 }
 
 // The notice after an outage covers all of the bot's actions, not only the last one.

@@ -137,6 +137,7 @@ func TestPuzzle_Home(t *testing.T) {
 		eval[any](b, `void (`+captureDownloads+`)`)
 		b.click(".scores summary")
 		b.click(".scores button")
+		b.until(`globalThis.saved`)
 		require.Equal(b, puzzles, eval[string](b, `saved.text().then((text) => JSON.stringify(JSON.parse(text).puzzles))`))
 	})
 }

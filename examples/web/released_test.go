@@ -117,6 +117,7 @@ func (r release) checkResults(b *browser) {
 	require.Contains(b, b.text(puzzleOffer), "2 days in a row")
 	b.click(".scores summary")
 	b.click(".scores .buttons button")
+	b.settle()
 	require.JSONEq(b, sample(b.T, r.version, "results.json"), eval[string](b, `saved.text()`))
 }
 

@@ -122,7 +122,8 @@ func TestResults(t *testing.T) {
 	const puzzles = `localStorage.getItem("cardverse puzzles")`
 	eval[any](b, `void localStorage.setItem("cardverse puzzles", '{"3":[3,1]}')`)
 	b.click(".scores summary")
-	b.click(".scores .buttons button")
+	b.click(exportButton)
+	b.settle()
 	file, wantScores := eval[string](b, `saved.text()`), eval[string](b, scores)
 	eval[any](b, `void localStorage.removeItem("cardverse puzzles")`)
 	eval[any](b, `new Promise((done) => (indexedDB.deleteDatabase("cardverse matches").onsuccess = () => done()))`)

@@ -5,7 +5,7 @@ import { fileOf } from "./files.js";
 import type { Opening } from "./home.js";
 import type { Kept, Waiting } from "./matches.js";
 import type { Result } from "./results.js";
-import type { News, OwnAnswer, OwnRequest } from "./worker.js";
+import type { News, OwnAnswer, OwnRequest, Removal } from "./worker.js";
 
 export interface PageEngine extends Engine {
   /** Leaves the match that is being played as it stands, and lists those that wait, the newest first. */
@@ -14,10 +14,10 @@ export interface PageEngine extends Engine {
   begin(id: string, match: Opening, names: readonly string[]): Promise<Match>;
   /** Goes on with a match, if it is still there. */
   take(id: string): Promise<{ readonly match: Match; readonly kept: Kept } | undefined>;
-  /** Removes an unfinished match, and reports whether the bots finished it because the player had no moves left. */
-  forget(id: string): Promise<boolean>;
-  /** Brings back the match that was forgotten last. */
-  restore(): Promise<void>;
+  /** Removes an unfinished match, and returns how, or undefined if it was already gone. */
+  forget(id: string): Promise<Removal | undefined>;
+  /** Restores a match that was deleted or resigned. */
+  restore(id: string): Promise<void>;
   /** Reports whether the last decision of the person can be undone. */
   undoable(match: Match): Promise<boolean>;
   /** Undoes it. The match goes on as another one. */
@@ -28,7 +28,8 @@ export interface PageEngine extends Engine {
   results(): Promise<readonly Result[]>;
   /** Adds results of another browser. Those that are there stay. */
   addResults(results: readonly Result[]): Promise<void>;
-  clearResults(): Promise<void>;
+  /** Deletes all results, and returns them. */
+  clearResults(): Promise<readonly Result[]>;
 }
 
 /** Starts the engine. It can be asked at once, and answers when it is there. */
@@ -51,9 +52,12 @@ export function startEngine(hear: (news: News) => void): PageEngine {
     },
     begin: async (id: string, opening: Opening, names: readonly string[]) => taken(await ask({ type: "begin", id, ...opening, names }))!.match,
     take: async (id: string) => taken(await ask({ type: "take", id })),
-    forget: async (id: string) => (await ask({ type: "forget", id })).type === "finished",
-    async restore() {
-      await ask({ type: "restore" });
+    async forget(id: string) {
+      const answer = await ask({ type: "forget", id });
+      return answer.type === "removed" ? answer.removal : undefined;
+    },
+    async restore(id: string) {
+      await ask({ type: "restore", id });
     },
     undoable: async ({ number }: Match) => (await ask({ type: "undo", match: number, really: false })).type === "undoable",
     undo: async ({ number }: Match) => taken(await ask({ type: "undo", match: number, really: true }))?.match,
@@ -70,7 +74,8 @@ export function startEngine(hear: (news: News) => void): PageEngine {
       await ask({ type: "add results", results });
     },
     async clearResults() {
-      await ask({ type: "clear results" });
+      const answer = await ask({ type: "clear results" });
+      return answer.type === "results" ? answer.results : [];
     },
   });
 }

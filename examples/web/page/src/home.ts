@@ -2,6 +2,7 @@
 
 import type { Game, Player, border, core7, president } from "cardverse-rules";
 import { type Child, h } from "./dom.js";
+import { guardDoubleTap } from "./doubletap.js";
 import { colorCard, playingCard } from "./face.js";
 import { drawHouse, houseRules, nameOf } from "./house.js";
 import type { Waiting } from "./matches.js";
@@ -77,7 +78,7 @@ function drawWaiting({ words, settings, waiting, visit, forget }: Home): Child {
         h("small", null, elsewhere ? words.elsewhere : changed > 0 && ago(changed, settings.language))),
       h("span", null,
         h("button", { type: "button", class: i === 0 ? "main" : "", onclick: () => visit(`#match=${id}`) }, elsewhere ? words.here : words.resume), " ",
-        !elsewhere && h("button", { type: "button", "aria-label": removal(begun, out), title: removal(begun, out), onclick: () => forget(id) }, "✕"))));
+        !elsewhere && h("button", { type: "button", "aria-label": removal(begun, out), title: removal(begun, out), onclick: guardDoubleTap(() => forget(id)) }, "✕"))));
   return rows.length > 0 && h("section", { key: "kept", class: "kept", "aria-label": words.waiting },
     h("ul", null, rows.slice(0, 3)),
     rows.length > 3 && h("details", null, h("summary", null, words.moreWaiting(rows.length - 3)), h("ul", null, rows.slice(3))));

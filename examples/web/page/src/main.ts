@@ -10,18 +10,19 @@ import { type PageEngine, startEngine } from "./engine.js";
 import { type Opening, drawHome, opening } from "./home.js";
 import { houseRules } from "./house.js";
 import type { Kept, Waiting } from "./matches.js";
+import { type Choice, Notice } from "./notice.js";
 import { Online, openTable, server } from "./online.js";
 import { Play } from "./play.js";
 import { shortcut } from "./press.js";
 import { PuzzlePage, eachDay } from "./puzzle.js";
 import { Replay } from "./replay.js";
-import { type Done, type Result, nextLevel, readDone, writeDone } from "./results.js";
+import { type Done, type Result, gradeOf, nextLevel, readDone, writeDone } from "./results.js";
 import { ownTables } from "./seats.js";
 import { type Look, NetworkError } from "./server.js";
 import { type Settings, apply, keep, pause, read } from "./settings.js";
 import { LinkError, addressOfRecord, cleanFragment, readingsOf, recordIn, share } from "./share.js";
 import { LocalMatch, type View } from "./source.js";
-import { newId } from "./store.js";
+import { newId, writes } from "./store.js";
 import { type Words, wordsOf } from "./words.js";
 
 let settings: Settings = read();
@@ -54,9 +55,11 @@ let page = document.querySelector<HTMLElement>("#page")!;
 
 const bar = document.querySelector("#bar")!;
 const loading = document.querySelector("#loading")!;
-const notice = document.querySelector("#notice")!;
+const notice = new Notice(document.querySelector("#notice")!, () => words);
+writes.onFailure = () => notice.warnUnsaved();
 
-const engine: PageEngine = startEngine(({ progress, failed, lost }) => {
+const engine: PageEngine = startEngine(({ progress, failed, lost, unsaved }) => {
+  if (unsaved) notice.warnUnsaved();
   if (progress !== undefined) {
     loaded = progress;
     drawProgress();
@@ -118,6 +121,7 @@ function set(change: Partial<Settings>): void {
   words = wordsOf(settings.language);
   engine.language = settings.language;
   keep(settings);
+  notice.draw();
   draw();
   if (dialog.open) showSettings();
 }
@@ -126,7 +130,6 @@ function set(change: Partial<Settings>): void {
 function clear(): void {
   part?.leave();
   part = undefined;
-  show(notice);
   const next = h("main", { id: "page" });
   page.replaceWith(next);
   page = next;
@@ -152,6 +155,7 @@ function goTo(address: string): void {
 /** Shows a part of the page until the person goes somewhere else. */
 function enter(make: () => Part): void {
   clear();
+  notice.clear();
   part = make();
   draw();
   scrollTo(0, 0);
@@ -174,6 +178,12 @@ function go(): void {
   }
   if (location.hash.startsWith("#record=")) return void openLink();
   if (server && location.hash) return join(location.hash.slice(1));
+  notice.clear();
+  goHome();
+}
+
+/** Shows the home page, and keeps the notice. */
+function goHome(): void {
   clear();
   draw();
   void rest();
@@ -203,9 +213,9 @@ addEventListener("pagehide", () => {
   addEventListener("pageshow", () => location.reload());
 });
 
-/** Says something over the page, until the button is pressed. */
-function say(text: string, button = words.close, press = () => {}): void {
-  show(notice, h("p", { role: "alert" }, text, " ", h("button", { type: "button", onclick: () => (show(notice), press()) }, button)));
+/** Shows a message over the page, with a button for each choice and one that only closes it. */
+function say(text: string, ...choices: Choice[]): void {
+  notice.alert(text, ...choices, { label: words.close });
 }
 
 /** Shows an error, or a text that describes one. */
@@ -233,19 +243,19 @@ async function resume(id: string): Promise<void> {
   if (page !== from) return; // the player has moved on
   history.replaceState(history.state, "", taken ? addressOf(taken.kept.id) : location.pathname);
   if (taken) sit(taken.kept, Promise.resolve(taken.match));
-  else go();
+  else goHome(); // the notice may offer to undo a removal that was still pending
 }
 
 async function forget(id: string): Promise<void> {
-  const begun = waiting.find((match) => match.id === id)?.begun;
-  const finished = await engine.forget(id);
+  const removal = await engine.forget(id);
   await rest();
-  if (finished) say(words.resultSaved, words.showResult, () => goTo(addressOf(id)));
-  else say(begun ? words.gaveUp : words.forgotten, words.restore, () => void engine.restore().then(rest));
+  if (removal === "finished") say(words.resultSaved, { label: words.showResult, press: () => goTo(addressOf(id)) });
+  else if (removal) say(removal === "resigned" ? words.gaveUp : words.forgotten, { label: words.restore, press: () => void engine.restore(id).then(rest) });
 }
 
-function saveResults(): void {
-  download("cardverse.json", writeDone({ results, puzzles: solved() }));
+/** Exports the stored results, to which another tab may have added since the page was drawn. */
+async function saveResults(): Promise<void> {
+  download("cardverse.json", writeDone({ results: await engine.results(), puzzles: solved() }));
 }
 
 /** Adds what somebody has done to what is here. */
@@ -259,18 +269,18 @@ async function addDone(done: Done): Promise<void> {
 async function addResults(file: File): Promise<void> {
   try {
     await addDone(readDone(await file.text()));
-    show(notice);
+    notice.clear();
   } catch {
     say(words.results.broken);
   }
 }
 
 async function clearResults(): Promise<void> {
-  const before = { results, puzzles: solved() };
-  await engine.clearResults();
+  const deleted = { results: await engine.clearResults(), puzzles: solved() };
   keepSolved({});
   await rest();
-  say(words.results.cleared, words.restore, () => void addDone(before));
+  if (deleted.results.length === 0 && Object.keys(deleted.puzzles).length === 0) return; // a second tap keeps the Undo of the first
+  say(words.results.cleared, { label: words.restore, press: () => void addDone(deleted) });
 }
 
 function sit(kept: Pick<Kept, "id" | "game" | "seats" | "names">, match: Promise<Match>, first?: View): void {
@@ -331,6 +341,7 @@ async function shareMatch(match: Match): Promise<void> {
 /** Opens the record that the address holds. */
 async function openLink(): Promise<void> {
   clear();
+  notice.clear();
   draw();
   void rest();
   const { hash } = location;
@@ -382,7 +393,9 @@ async function watch(record: border.Written["record"] | string, seats: readonly 
 
 /** Opens a table on the server, and waits there for people. */
 async function invite(opening: Opening, listed: boolean): Promise<void> {
-  const table = await openTable(opening, settings.name || words.guest(0), listed, () => part ?? show(notice, words.reconnecting)).catch(fail);
+  const grade = gradeOf(opening.seats);
+  const level = grade === "mixed" ? settings.level : grade; // a table has one level
+  const table = await openTable(opening, level, settings.name || words.guest(0), listed, () => part ?? notice.status(words.reconnecting)).catch(fail);
   if (!table || part) return; // if the player moved on during the retries, the home page links to the table
   visit(`#${table}`);
   go();
@@ -393,7 +406,7 @@ function join(table: string): void {
   enter(() => {
     const online = new Online(page, table, engine, () => words, {
       name: () => settings.name, rememberName: (name) => set({ name }), share: shareMatch, draw,
-      notice: (text, onClose) => (onClose ? say(text, words.close, onClose) : show(notice, text)),
+      notice: (text, onClose) => (onClose ? notice.alert(text, { label: words.close, press: onClose }) : notice.status(text)),
     });
     void online.follow();
     return online;

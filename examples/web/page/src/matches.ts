@@ -3,7 +3,7 @@
 
 import type { Game, Player } from "cardverse-rules";
 import type { Result } from "./results.js";
-import { newId } from "./store.js";
+import { newId, writes } from "./store.js";
 
 /** A match that is being played, as the page may know it. */
 export interface Kept {
@@ -94,11 +94,19 @@ async function within<T>(from: Promise<IDBDatabase>, what: (playing: IDBObjectSt
   }
 }
 
+/** Changes the matches and results in one transaction, and reports whether it was committed. A failure is shown to the player. */
+async function write(change: (playing: IDBObjectStore, results: IDBObjectStore) => Promise<unknown>): Promise<boolean> {
+  const committed = await within(matches, (playing, results) => change(playing, results).then(() => true));
+  if (!committed) writes.onFailure();
+  return committed ?? false;
+}
+
 /** Lists the matches that wait, the newest first. */
 export async function list(): Promise<Waiting[]> {
   const stored = (await within(matches, (playing) => done<Stored[]>(playing.getAll()))) ?? [];
   const old = await within(released, (playing) => done<Entry | undefined>(playing.get(only)));
   const all = new Map([...stored, ...held.playing.values()].map((entry) => [entry.id, entry as Entry]));
+  for (const id of held.results.keys()) all.delete(id); // ended, although the database could not record that
   if (old) all.set(only, { ...old, id: only, changed: 0 });
   const locks = (await navigator.locks?.query())?.held ?? []; // there are none without TLS
   return [...all.values()].sort((a, b) => b.changed - a.changed).map((entry) =>
@@ -113,11 +121,13 @@ export async function find(id: string): Promise<Entry | undefined> {
 /** Takes a match up, also from another tab. */
 export async function take(id: string): Promise<Entry | undefined> {
   if (id === only) return takeReleased();
-  const entry = await within(matches, async (playing) => {
-    const found = await done<Stored | undefined>(playing.get(id));
-    if (found) await done(playing.put({ ...found, owner: me }));
-    return found;
+  if (held.results.has(id)) return undefined;
+  let entry: Stored | undefined;
+  const saved = await write(async (playing) => {
+    entry = await done<Stored | undefined>(playing.get(id));
+    if (entry) await done(playing.put({ ...entry, owner: me }));
   });
+  if (entry && !saved && !held.playing.has(id)) held.playing.set(id, entry);
   return held.playing.get(id) ?? entry;
 }
 
@@ -127,72 +137,81 @@ async function takeReleased(): Promise<Entry | undefined> {
   if (!old) return undefined;
   const entry = { ...old, id: newId(), changed: Date.now() };
   await add(entry);
-  await within(released, (playing) => done(playing.delete(only)));
+  if (!held.playing.has(entry.id)) await within(released, (playing) => done(playing.delete(only))); // unless it is the only saved copy
   return entry;
 }
 
 /** Keeps a match that is new here, or was forgotten. */
 export async function add(entry: Entry): Promise<void> {
   const stored = { ...entry, owner: me };
-  const kept = await within(matches, async (playing, results) => {
+  const kept = await write(async (playing, results) => {
     await done(results.delete(entry.id));
     return done(playing.put(stored));
   });
-  if (kept === undefined) held.playing.set(entry.id, stored);
+  if (!kept) held.playing.set(entry.id, stored);
   held.results.delete(entry.id);
 }
 
 /** Keeps how a match stands now. It returns false if the match is not this tab's any more. */
 export async function update(entry: Entry): Promise<boolean> {
   const stored = { ...entry, owner: me };
-  const mine = held.playing.has(entry.id) ? undefined : await within(matches, async (playing) => {
+  let mine = true;
+  const saved = !held.playing.has(entry.id) && await write(async (playing) => {
     const found = await done<Stored | undefined>(playing.get(entry.id));
-    if (found?.owner !== me) return false;
-    await done(playing.put(stored));
-    return true;
+    mine = found?.owner === me;
+    if (mine) await done(playing.put(stored));
   });
-  if (mine === undefined) held.playing.set(entry.id, stored);
-  return mine !== false;
+  if (!saved) held.playing.set(entry.id, stored);
+  return mine;
 }
 
 /** Takes a match away, and returns what it was. If it counts, its result stays. */
 export async function remove(id: string, resultOf: (entry: Entry) => Result | undefined): Promise<Entry | undefined> {
   if (id === only) id = (await takeReleased())?.id ?? id;
-  const entry = await within(matches, async (playing, results) => {
-    const found = await done<Entry | undefined>(playing.get(id));
-    const result = found && resultOf(found);
+  let entry: Entry | undefined = held.playing.get(id);
+  const saved = await write(async (playing, results) => {
+    entry ??= await done<Entry | undefined>(playing.get(id));
+    const result = entry && resultOf(entry);
     if (result) await done(results.put(result));
     await done(playing.delete(id));
-    return found;
   });
-  const last = held.playing.get(id);
-  if (!last) return entry;
   held.playing.delete(id);
-  const result = resultOf(last);
-  if (result) held.results.set(id, result);
-  return last;
+  const unsaved = !saved && entry && resultOf(entry);
+  if (unsaved) held.results.set(id, unsaved);
+  return entry;
+}
+
+/** Returns the stored results, followed by those that are only in memory. */
+function withHeld(stored: readonly Result[]): Result[] {
+  const known = new Set(stored.map(({ id }) => id));
+  return [...stored, ...[...held.results.values()].filter(({ id }) => !known.has(id))];
 }
 
 /** Returns how matches ended. */
 export async function results(): Promise<Result[]> {
   const stored = (await within(matches, (_, results) => done<Result[]>(results.getAll()))) ?? [];
-  return [...stored, ...held.results.values()];
+  return withHeld(stored);
 }
 
 /** Adds results, all or none. Those that are there stay. */
 export async function addResults(more: readonly Result[]): Promise<void> {
-  const kept = await within(matches, async (_, results) => {
+  const kept = await write(async (_, results) => {
     const known = new Set(await done(results.getAllKeys()));
-    for (const result of more) if (!known.has(result.id)) results.add(result);
-    return true;
+    for (const result of more) if (!known.has(result.id)) results.put(result);
   });
   if (!kept) for (const result of more) held.results.set(result.id, result);
 }
 
-/** Deletes all results. */
-export async function clearResults(): Promise<void> {
+/** Deletes all results, and returns them. */
+export async function clearResults(): Promise<Result[]> {
+  let stored: Result[] = [];
+  const saved = await write(async (_, results) => {
+    stored = await done<Result[]>(results.getAll());
+    await done(results.clear());
+  });
+  const deleted = withHeld(saved ? stored : []);
   held.results.clear();
-  await within(matches, (_, results) => done(results.clear()));
+  return deleted;
 }
 
 const lockOf = (id: string) => `cardverse match ${id}`;

@@ -31,8 +31,7 @@ function brief(rules: Opening["rules"]): Opening["rules"] {
 }
 
 /** Opens a table, on which whoever asks sits. */
-export async function openTable({ game, rules, seats }: Opening, name: string, listed: boolean, onRetry: () => void): Promise<string> {
-  const level = seats[1] as border.Level;
+export async function openTable({ game, rules }: Opening, level: border.Level, name: string, listed: boolean, onRetry: () => void): Promise<string> {
   const { table, token } = await server!.open({ game, rules: brief(rules), level, pause: 900, limit: 180, public: listed, publish: true }, name, onRetry);
   keepSeat(table, token);
   return table;

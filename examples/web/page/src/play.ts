@@ -117,7 +117,7 @@ export class Play implements Hands {
   /** Learns why some cards cannot be played, before anybody tries. */
   private async askWhy(step: Step): Promise<void> {
     for (const [card, action] of boardOf(this.source.game).doubts(step.view)) {
-      const why = await this.source.why(step.view, action);
+      const why = await this.source.why(step.view, action).catch(() => undefined); // an online match is playable without the engine
       if (step !== this.steps.at(-1)) return;
       if (why) this.reasons.set(card, why);
     }
@@ -273,11 +273,16 @@ export class Play implements Hands {
     this.page.onclick = ({ target }) => {
       if (this.picked.length > 0 && step.view.phase !== "choosing" && !(target as Element).closest("button")) this.pick([]);
     };
-    if (focused && !this.page.contains(document.activeElement)) {
-      // What had the focus is gone, such as a card that was played. Whoever uses the keyboard goes on from here.
-      this.page.querySelector<HTMLElement>(".result button, .hand button, .buttons button")?.focus();
-    }
+    if (focused) this.keepFocus();
     this.frame?.drawn();
+  }
+
+  /** Moves the focus to the next control if its element was removed, like a played card, or hidden, like the hand at a result. */
+  private keepFocus(): void {
+    const displayed = (element: Element) => element.getClientRects().length > 0;
+    const active = document.activeElement;
+    if (active && this.page.contains(active) && displayed(active)) return;
+    [...this.page.querySelectorAll<HTMLElement>(".result button, .hand button, .buttons button")].find(displayed)?.focus();
   }
 
   private result(sight: Sight, roundOver: boolean): Child {

@@ -3,6 +3,7 @@
 import type { Game } from "cardverse-rules";
 import { solved } from "./daily.js";
 import { type Child, h, svg } from "./dom.js";
+import { guardDoubleTap } from "./doubletap.js";
 import { type Result, type Sum, streaks, sums } from "./results.js";
 import type { Words } from "./words.js";
 
@@ -54,5 +55,5 @@ export function drawScores({ words, results, save, add, clear }: Scores): Child 
         if (file) add(file);
         (target as HTMLInputElement).value = ""; // the same file can be chosen again
       } })),
-      !empty && h("button", { type: "button", onclick: clear }, say.clear)));
+      !empty && h("button", { type: "button", onclick: guardDoubleTap(clear) }, say.clear)));
 }

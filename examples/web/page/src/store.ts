@@ -7,6 +7,9 @@ export function newId(): string {
 
 const held = new Map<string, string>();
 
+/** Reports failed writes, to localStorage on the main thread and to IndexedDB in the worker. Each thread sets its own handler. */
+export const writes = { onFailure: (): void => {} };
+
 export function recall(name: string): string | undefined {
   try {
     return localStorage.getItem(name) ?? held.get(name);
@@ -20,7 +23,7 @@ export function remember(name: string, text: string): void {
   try {
     localStorage.setItem(name, text);
   } catch {
-    // Forbidden, or full.
+    writes.onFailure(); // blocked or full
   }
 }
 

@@ -5,6 +5,7 @@ import { type Game, type Games, type Player, type border, serve, start } from "c
 import { fileOf } from "./files.js";
 import { type Entry, type Kept, type Waiting, about, add, addResults, begun, clearResults, find, hold, list, remove, results, take, update } from "./matches.js";
 import { type Result, outcome } from "./results.js";
+import { writes } from "./store.js";
 import { beforeLast } from "./undo.js";
 
 /** What the page can ask beside the requests of the engine. */
@@ -17,8 +18,8 @@ export type OwnRequest =
   | { readonly type: "take"; readonly id: string }
   /** Give a match up. If the person has acted in it, that counts. After going out in the last round, the person gets the result instead. */
   | { readonly type: "forget"; readonly id: string }
-  /** Bring back what was forgotten last. */
-  | { readonly type: "restore" }
+  /** Restore a match that this page removed. */
+  | { readonly type: "restore"; readonly id: string }
   /** Undo the last decision of the person, or only tell whether that is possible. */
   | { readonly type: "undo"; readonly match: number; readonly really: boolean }
   | { readonly type: "results" }
@@ -28,9 +29,12 @@ export type OwnAnswer =
   | { readonly type: "waiting"; readonly list: readonly Waiting[] }
   | { readonly type: "taken"; readonly match: number; readonly kept: Kept }
   | { readonly type: "undoable" }
-  | { readonly type: "finished" }
+  | { readonly type: "removed"; readonly removal: Removal }
   | { readonly type: "results"; readonly results: readonly Result[] }
   | { readonly type: "none" };
+
+/** How a match was removed: before the player's first action, as a loss, or by letting the bots finish it. */
+export type Removal = "deleted" | "resigned" | "finished";
 
 /** What the worker says unasked. */
 export interface News {
@@ -39,6 +43,8 @@ export interface News {
   readonly failed?: string;
   /** Another tab plays this match now. */
   readonly lost?: string;
+  /** A write to the database has failed. */
+  readonly unsaved?: true;
 }
 
 interface Playing {
@@ -51,11 +57,15 @@ interface Playing {
 }
 
 const tell = (news: News) => postMessage(news);
+writes.onFailure = () => tell({ unsaved: true });
 
 const engine = download().then((wasm) => start({ wasm }));
 engine.then(() => tell({ progress: 1 }), (error: unknown) => tell({ failed: String(error) }));
 let playing: Playing | undefined;
-let forgotten: Entry | undefined;
+/** Counts the page's changes of screen. Their requests overlap while the engine loads, and can finish in any order. */
+let navigations = 0;
+/** The removed matches that can be restored, by ID. */
+const forgotten = new Map<string, Entry>();
 /** What is being written. */
 let saving: Promise<unknown> = Promise.resolve();
 
@@ -79,19 +89,20 @@ async function download(): Promise<Response> {
 async function answer(request: Exclude<border.Request, border.UndoRequest | border.UndoToRequest> | OwnRequest): Promise<border.Answer | OwnAnswer> {
   switch (request.type) {
     case "rest":
-      await putDown();
+      await navigate();
       return { type: "waiting", list: await list() };
     case "forget": {
-      // Bots can take a while. Meanwhile, a request to continue the match waits for its result.
-      const finished = saving.then(() => finishIfOut(request.id));
-      saving = finished.catch(() => {}); // reported by the next line
-      if (await finished) return { type: "finished" };
-      forgotten = await remove(request.id, (entry) => (begun(entry) ? { ...about(entry), won: false } : undefined));
+      // Bots can take a while. Meanwhile, a request to continue or remove the match waits for its result.
+      const removed = saving.then(() => forget(request.id));
+      saving = removed.catch(() => {}); // reported by the next line
+      return removed;
+    }
+    case "restore": {
+      const entry = forgotten.get(request.id);
+      forgotten.delete(request.id);
+      if (entry) await add(entry);
       return { type: "none" };
     }
-    case "restore":
-      if (forgotten) await add(forgotten);
-      return { type: "none" };
     case "results":
       await saving;
       return { type: "results", results: await results() };
@@ -99,25 +110,24 @@ async function answer(request: Exclude<border.Request, border.UndoRequest | bord
       await addResults(request.results);
       return { type: "none" };
     case "clear results":
-      await clearResults();
-      return { type: "none" };
+      return { type: "results", results: await clearResults() };
     case "begin": {
-      await putDown();
+      const navigation = await navigate();
       const { id, game, seats, names, rules } = request;
       const seed = newSeed();
       const opened = await call({ v: 1, type: "open", game, seats, names, rules, seed });
       if (opened.type !== "opened") return opened;
       const entry = { id, game, seats, names, seed, record: await recordOf(opened.match), changed: Date.now() };
       await add(entry);
-      return sitDown(opened.match, entry);
+      return arrive(navigation, opened.match, entry);
     }
     case "take": {
-      await putDown();
+      const navigation = await navigate();
       const entry = await take(request.id);
       if (!entry) return review(request.id);
       const { record, seats, seed } = entry;
       const opened = await call({ v: 1, type: "resume", record, seats, seed });
-      return opened.type === "opened" ? sitDown(opened.match, entry) : opened;
+      return opened.type === "opened" ? arrive(navigation, opened.match, entry) : opened;
     }
     case "undo": {
       const { match } = request;
@@ -192,6 +202,20 @@ async function recordOf(match: number): Promise<string> {
   return written.text;
 }
 
+/** Leaves the current match for another screen, and returns the number of this navigation. */
+async function navigate(): Promise<number> {
+  const navigation = ++navigations;
+  await putDown();
+  return navigation;
+}
+
+/** Makes a match the one that is saved. If the player has left its screen in the meantime, it closes the match instead. */
+function arrive(navigation: number, match: number, entry: Entry): OwnAnswer {
+  if (navigation === navigations) return sitDown(match, entry);
+  void call({ v: 1, type: "close", match });
+  return { type: "taken", match, kept: about(entry) };
+}
+
 function sitDown(match: number, entry: Entry): OwnAnswer {
   const lost = () => {
     if (playing?.match !== match) return;
@@ -217,6 +241,15 @@ async function isOut(match: number): Promise<boolean> {
   const { view } = seen;
   if (view.phase === "over") return true;
   return view.game === "president" && view.phase === "playing" && view.round === view.rules.rounds && view.hand.length === 0;
+}
+
+/** Removes a match. It is idempotent: a repeated request changes nothing. */
+async function forget(id: string): Promise<OwnAnswer> {
+  if (await finishIfOut(id)) return { type: "removed", removal: "finished" };
+  const entry = await remove(id, (entry) => (begun(entry) ? { ...about(entry), won: false } : undefined));
+  if (!entry) return { type: "none" };
+  forgotten.set(id, entry);
+  return { type: "removed", removal: begun(entry) ? "resigned" : "deleted" };
 }
 
 /** Lets the bots finish a stored match if the player is out, and reports whether the match now has its final result. */

@@ -26,6 +26,7 @@ export const english = {
   paces: { slow: "Slow", normal: "Normal", fast: "Fast", instant: "Instant" },
   loading: (part: number) => `Loading the game: ${part}%`, failed: "The game could not be loaded.", again: "Try again",
   broken: "Something went wrong.", unreadable: "This record could not be opened",
+  unsaved: "Your progress could not be saved: this browser’s storage is full or blocked.",
 };
 
 export const thai: typeof english = {
@@ -52,4 +53,5 @@ export const thai: typeof english = {
   paces: { slow: "ช้า", normal: "ปกติ", fast: "เร็ว", instant: "ทันที" },
   loading: (part) => `กำลังโหลดเกม: ${part}%`, failed: "โหลดเกมไม่สำเร็จ", again: "ลองอีกครั้ง",
   broken: "เกิดข้อผิดพลาด", unreadable: "เปิดบันทึกนี้ไม่ได้",
+  unsaved: "บันทึกข้อมูลไม่ได้ เพราะพื้นที่จัดเก็บของเบราว์เซอร์เต็มหรือถูกบล็อก",
 };
