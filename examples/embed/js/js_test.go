@@ -86,6 +86,7 @@ func TestPackage(t *testing.T) {
 	})
 	t.Run("alone", func(t *testing.T) { node("alone.mjs") })
 	t.Run("undo", func(t *testing.T) { node("undo.mjs") })
+	t.Run("ports", func(t *testing.T) { node("ports.mjs") })
 	t.Run("check", func(t *testing.T) { t.Log(node("check.mjs", checktest.WriteFile(t))) })
 	t.Run("loading", func(t *testing.T) { node("loading.mjs") })
 	t.Run("plain", func(t *testing.T) { testPlainBundle(t, dir) })

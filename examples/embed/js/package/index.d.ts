@@ -229,7 +229,7 @@ export interface Seat<G extends Game = Game> {
   /**
    * All that the seat observes, from number from on, one by one as it happens, also while bots think. What others do through
    * ports of their own comes with the next run or act here. It ends with the match. After an undo it rewinds, so the
-   * next number can be lower; one that has ended stays ended.
+   * next number can be lower, and it drops the undone observations that it has not yielded yet. If the match had ended, it still ends.
    */
   observations(from?: number): AsyncIterableIterator<Moment<G>>;
 }
@@ -280,7 +280,12 @@ export interface Port {
   start?(): void;
 }
 
-/** Answers the requests that come through a port. For a worker of your own: serve(engine.call, self). */
+/**
+ * Responds to the requests that come through a port. In a worker of your own, call it before any await, or early requests are lost:
+ *
+ *     const engine = start();
+ *     serve(async (request) => (await engine).call(request), self);
+ */
 export function serve(call: Engine["call"], port: Port): void;
 
 /** Returns the engine that serves the other end of a port. */

@@ -182,8 +182,9 @@ class RemoteMatch<G extends Game> implements Match<G> {
       const news = (seen?.observations ?? []).map((observation, i) => ({
         number: from + i, observation, sentence: seen!.sentences[i]!,
       }) as Moment<G>);
+      const fetched = { from, news, over: seen?.over ?? true };
       from += news.length;
-      return { news, over: seen?.over ?? true };
+      return fetched;
     });
     this.listeners.add(listener);
     this.silence.abort();

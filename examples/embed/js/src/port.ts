@@ -32,16 +32,32 @@ interface Ending {
   readonly failed?: (tell: (cause: unknown) => void) => void;
 }
 
+/**
+ * The number of the last request. All connections share it, because each one on a port receives every response. The random
+ * start separates them from those of another copy of this package.
+ */
+let lastNumber = Math.floor(Math.random() * 2 ** 30);
+
+/** Posts a request. One that cannot be cloned, such as a Proxy from Vue, goes as a JSON copy, which is all that the engine reads. */
+function post(port: Port, number: number, request: border.Request): void {
+  try {
+    port.postMessage({ number, request });
+  } catch (error) {
+    if ((error as Error | undefined)?.name !== "DataCloneError") throw error;
+    port.postMessage({ number, request: JSON.parse(JSON.stringify(request)) });
+  }
+}
+
 export function connect(port: Port, { language, close, failed }: { language?: border.Language } & Ending = {}): Engine {
   const waiting = new Map<number, (message: Message) => void>();
-  let last = 0;
   listen(port, (message) => {
     waiting.get(message.number)?.(message);
     waiting.delete(message.number);
   });
   const { call, end } = calls((request, answer, fail) => {
-    port.postMessage({ number: ++last, request });
-    waiting.set(last, (message) => (message.answer ? answer(message.answer) : fail(new Error(message.error))));
+    const number = ++lastNumber;
+    post(port, number, request);
+    waiting.set(number, (message) => (message.answer ? answer(message.answer) : fail(new Error(message.error))));
   });
   failed?.(end);
   return new RemoteEngine(call, () => (end(), close?.()), language);

@@ -21,8 +21,32 @@ async function undoDuringRun(match) {
   assert.equal((await me.act(view.legal[0], made)).refusal.reason, "stale");
 }
 
+/** Undoes a move while a reader is still in its first batch. With finish, the match has ended by then. */
+async function undoBehindSlowReader(engine, finish) {
+  const match = await engine.open({ game: "president", seats: ["person", "easy", "easy"], seed: "slow" });
+  const me = match.seat(0);
+  const history = async () => (await engine.call({ v: 1, type: "observations", match: match.number, seat: 0 })).sentences;
+  const play = async (choice) => {
+    const { view, made } = await me.view();
+    return me.act(view.legal[choice], made);
+  };
+  await match.run();
+  const move = await play(0);
+  const reader = me.observations();
+  const moves = [(await reader.next()).value.sentence];
+  while ((await match.run()).waits === "person" && finish) await play(0);
+  await match.undoTo(move.at);
+  const kept = await history();
+  await play(1);
+  if (!finish) await match.terminate({ cause: "canceled" });
+  for await (const { sentence } of reader) moves.push(sentence);
+  assert.deepEqual(moves, finish ? kept : await history());
+}
+
 for (const worker of [false, true]) {
   const engine = await start({ worker });
+  await undoBehindSlowReader(engine, false);
+  await undoBehindSlowReader(engine, true);
   const match = await engine.open({ game: "president", seats: ["person", "expert", "expert"], seed: "undo" });
   await match.run();
   await undoDuringRun(match);

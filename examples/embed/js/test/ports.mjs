@@ -1,0 +1,35 @@
+// Requests that cross a port: from a reactive framework, from several clients, and to a worker that is still starting.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { connect, serve, start } from "cardverse-rules";
+
+/** Wraps an object and its contents in proxies, as Vue's ref does. */
+const reactive = (value) => (value && typeof value === "object" ? new Proxy(value, { get: (target, key) => reactive(target[key]) }) : value);
+
+// The recipe in index.d.ts must listen at once, because a browser's worker drops a message that has no listener.
+const { port1, port2 } = new MessageChannel();
+const requests = [];
+port1.addEventListener("message", ({ data }) => requests.push(data.request));
+const [recipe] = /const engine = .*serve\(.*self\);/s.exec(readFileSync("node_modules/cardverse-rules/index.d.ts", "utf8"));
+const served = new Function("start", "serve", "self", `${recipe.replaceAll("*", "")} return engine;`)(start, serve, port1);
+
+// Each client gets its own responses, even if it uses another copy of the package.
+const clients = [connect(port2), connect(port2), createRequire(import.meta.url)("cardverse-rules").connect(port2)];
+const matches = await Promise.all(clients.map((client) => client.open({ game: "core7", seats: ["person", "easy"] })));
+assert.equal(new Set(matches.map(({ number }) => number)).size, clients.length);
+
+const cloneable = { v: 1, type: "about", absent: undefined, bytes: Uint8Array.of(1), date: new Date(0) };
+await clients[0].call(cloneable);
+assert.deepEqual(requests.at(-1), cloneable);
+
+for (const engine of [clients[0], await start({ worker: true })]) {
+  const match = await engine.open({ game: "president", seats: reactive(["person", "easy", "easy"]) });
+  await match.run();
+  const { view, made } = reactive(await match.seat(0).view());
+  assert.equal((await match.seat(0).act(view.legal[0], made)).type, "acted");
+  engine.close();
+}
+(await served).close();
+port1.close();
