@@ -252,17 +252,22 @@ func (m *Matches) Look(into Arrays) error {
 	if err := m.setOutputs(into); err != nil {
 		return err
 	}
-	clear(into.Rewards)
-	clear(into.Over)
-	m.pool.run(m.outputTask)
+	m.look()
 	return nil
+}
+
+// look writes the current state of every row to the outputs.
+func (m *Matches) look() {
+	clear(m.out.Rewards)
+	clear(m.out.Over)
+	m.pool.run(m.outputTask)
 }
 
 // Step applies one action per row, plays the bots and fills the arrays. When a match ends, the next one starts in the
 // same step. If actions is nil, Step uses the actions that [Matches.Sample] would choose.
 //
 // If any action is illegal, Step returns an *[IllegalError] and changes neither matches nor arrays. If ctx is canceled
-// in a batch with Expert bots, Step rolls back every match and returns ctx.Err(); the arrays may have changed.
+// in a batch with Expert bots, Step rolls back every match, fills the arrays as [Matches.Look] does and returns ctx.Err().
 func (m *Matches) Step(ctx context.Context, actions []int64, into Arrays) error {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
@@ -297,6 +302,7 @@ func (m *Matches) Step(ctx context.Context, actions []int64, into Arrays) error 
 		for _, f := range restore {
 			f()
 		}
+		m.look()
 	}
 	return err
 }

@@ -315,6 +315,7 @@ func TestStep_Canceled(t *testing.T) {
 	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Millisecond)
 	defer cancel()
 	require.ErrorIs(t, m.Step(ctx, actions, a), context.DeadlineExceeded)
+	require.Equal(t, before, a)
 	require.NoError(t, m.Look(a))
 	require.Equal(t, before, a)
 }

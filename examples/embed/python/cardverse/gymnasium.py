@@ -16,6 +16,7 @@ and make_vec, with illegal="replace" and next-step autoreset.
 
 from __future__ import annotations
 
+import copy
 import functools
 from typing import Any, Callable, Mapping, Sequence, Union
 
@@ -40,9 +41,11 @@ class Env(gymnasium.Env):
     """A match in which one seat learns.
 
     opponents is one for all other seats, or has one for each of them: {1: "hard", 2: my_function, 3: my_function}.
+    An exception from such a function abandons the match, so call reset next.
     """
 
     metadata = {"render_modes": ["ansi", "human"], "render_fps": 1}
+    _abandoned = False  # an opponent has failed; a class attribute, because older pickles lack it
 
     def __init__(
         self,
@@ -61,7 +64,7 @@ class Env(gymnasium.Env):
         self._illegal = one_of("illegal", illegal, "raise", "replace")
         self.render_mode = supported_render_mode(render_mode, self.metadata["render_modes"])
         who = ["learner" if n == seat or not isinstance(others[n], str) else str(others[n]) for n in range(shape.seats)]
-        self._start = functools.partial(Matches, game, 1, rules=rules, seats=who, threads=1)
+        self._start = functools.partial(Matches, game, 1, rules=copy.deepcopy(rules), seats=who, threads=1)
         self._matches: Matches | None = None  # until reset, so that an environment can be made before a fork
         self._fresh = False  # the match that waits has not been looked at
         self.observation_space, self.action_space = _spaces(shape)
@@ -74,16 +77,17 @@ class Env(gymnasium.Env):
             self._matches = self._start(seed=int(self.np_random.integers(1 << 63)))
         elif not self._fresh:
             self._matches.reset(0)
+        self._fresh = self._abandoned = False
         now = self._matches.look()
         while now.seats[0] != self._seat:
             now = self._reply(now)
-        self._fresh, self._now = False, now
+        self._now = now
         if self.render_mode == "human":
             self.render()
         return now.observations[0].copy(), {"action_mask": now.masks[0].astype(np.int8)}
 
     def step(self, action: int) -> tuple[np.ndarray, float, bool, bool, dict[str, Any]]:
-        if self._fresh or self._matches is None:
+        if self._fresh or self._abandoned or self._matches is None:
             raise gymnasium.error.ResetNeeded("no match in progress: call reset() first")
         actions, info = _replace(self._illegal, [integer("action", action)], self._now.masks)
         info = {name: bool(value[0]) for name, value in info.items()}
@@ -102,15 +106,19 @@ class Env(gymnasium.Env):
     def action_masks(self) -> np.ndarray:
         """Return which actions are legal, as MaskablePPO expects."""
         shape = _started(self._matches).shape
-        return (_nothing(shape) if self._fresh else self._now.masks[0]).astype(np.bool_)
+        return (_nothing(shape) if self._fresh or self._abandoned else self._now.masks[0]).astype(np.bool_)
 
     def render(self) -> str | None:
         """Show the learner's view as text."""
         return render(self.render_mode, _started(self._matches), self._now if self._fresh else None, 0, self._seat)
 
     def _reply(self, now):
-        action = self._others[int(now.seats[0])](now.observations[0].copy(), now.masks[0].copy())
-        return self._matches.step(_no_skip([integer("the opponent's action", action)]))
+        try:
+            action = self._others[int(now.seats[0])](now.observations[0].copy(), now.masks[0].copy())
+            return self._matches.step(_no_skip([integer("the opponent's action", action)]))
+        except BaseException:  # including Ctrl-C: the match is left at the opponent's turn
+            self._abandoned = True
+            raise
 
     def close(self) -> None:
         if self._matches is not None:
@@ -159,7 +167,7 @@ class VectorEnv(gymnasium.vector.VectorEnv):
             if self._limit < 1:
                 raise ValueError(f"max_episode_steps: expected a positive number, or -1 for no limit, got {self._limit}")
         who = [others.get(n, "learner") for n in range(shape.seats)]
-        self._start = functools.partial(Matches, game, num_envs, rules=rules, seats=who, threads=threads)
+        self._start = functools.partial(Matches, game, num_envs, rules=copy.deepcopy(rules), seats=who, threads=threads)
         self._matches: Matches | None = None
         self.single_observation_space, self.single_action_space = _spaces(shape)
         self.observation_space = batch_space(self.single_observation_space, num_envs)

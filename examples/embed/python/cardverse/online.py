@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import argparse
 import contextlib
+import http.client
 import json
 import time
 import urllib.error
@@ -19,6 +20,20 @@ from .learn import Network
 from .policy import choose
 
 __all__: list[str] = []
+
+
+def _fetch(request: urllib.request.Request) -> tuple[int, bytes]:
+    """Send a request once. Return the status and the body or, for an event stream, the data of the first event."""
+    try:
+        with urllib.request.urlopen(request, timeout=15) as response:
+            if response.headers.get_content_type() != "text/event-stream":
+                return response.status, response.read()
+            for line in response:
+                if line.startswith(b"data:"):
+                    return response.status, line.removeprefix(b"data:")
+            raise ConnectionError("the stream ended without an event")
+    except urllib.error.HTTPError as error:
+        return error.code, error.read()
 
 
 def _send(url: str, token: str = "", body: Document | None = None, method: str | None = None, cursor: str = "") -> Document:
@@ -33,21 +48,18 @@ def _send(url: str, token: str = "", body: Document | None = None, method: str |
     for delay in 0, 1, 2, 4, 8:
         time.sleep(delay)
         try:
-            with urllib.request.urlopen(request, timeout=15) as response:
-                if response.headers.get_content_type() != "text/event-stream":
-                    return dict(json.load(response))
-                for line in response:
-                    if line.startswith(b"data:"):
-                        return dict(json.loads(line.removeprefix(b"data:")))
-                failure = "the stream ended without an event"
-        except urllib.error.HTTPError as error:
-            failure = error.read().decode(errors="replace")
-            if error.code == 409 and json.loads(failure).get("reason") == "stale":  # the turn timed out
+            status, content = _fetch(request)
+            if status < 300:
+                return dict(json.loads(content))
+            failure = content.decode(errors="replace")
+            if status == 409 and json.loads(failure).get("reason") == "stale":  # the turn timed out
                 return {}
-            if error.code < 500 and error.code != 429:
+            if status < 500 and status != 429:
                 break
         except OSError as error:
             failure = str(error)
+        except (http.client.HTTPException, json.JSONDecodeError, UnicodeDecodeError) as error:
+            failure = f"incomplete or invalid response: {error}"
     with contextlib.suppress(ValueError, KeyError, TypeError):  # a proxy's error need not be JSON
         failure = json.loads(failure)["message"]
     raise SystemExit(f"{url}: {failure}")

@@ -12,6 +12,7 @@ paid when the match ends.
 
 from __future__ import annotations
 
+import copy
 import functools
 import warnings
 from typing import Any
@@ -38,7 +39,7 @@ class Env(AECEnv):
         self.metadata = {"name": f"cardverse_{game}_v0", "render_modes": ["ansi", "human"], "is_parallelizable": False}
         self.render_mode = supported_render_mode(render_mode, self.metadata["render_modes"])
         self._shape = shape = Shape(game, player_count(players, rules))
-        self._start = functools.partial(Matches, game, 1, players=players, rules=rules, threads=1)
+        self._start = functools.partial(Matches, game, 1, players=players, rules=copy.deepcopy(rules), threads=1)
         self._matches: Matches | None = None  # until reset, so that an environment can be made before a fork
         self._random = np.random.default_rng()
         self.possible_agents = [f"player_{seat}" for seat in range(shape.seats)]

@@ -198,7 +198,8 @@ class Matches:
         """Take an action in each row, those of sample by default, fill arrays, by default their own ones, and return them.
 
         If an action is not legal, Error says whose, and neither a match nor an array has changed. Ctrl-C while Expert thinks
-        takes the step back. Without into, each step or look overwrites the previous result, so copy the arrays that you keep.
+        takes the step back, and fills the arrays as look does. Without into, each step or look overwrites the previous
+        result, so copy the arrays that you keep.
         """
         if actions is not None:
             actions = np.asarray(actions)

@@ -1,10 +1,12 @@
 """Plays at a running server: python online.py NETWORK URL"""
 
 import contextlib
+import http.server
 import io
 import signal
 import subprocess
 import sys
+import threading
 import time
 import unittest
 from unittest import mock
@@ -75,6 +77,32 @@ class Online(unittest.TestCase):
             _play(Network.load(NETWORK), url, ann["token"])
         self.assertRegex(whole[-1], "wins the match|tie for first place")
         self.assertEqual(output.getvalue().splitlines(), whole)
+
+    def test_truncated_response(self):
+        """A response that breaks off is retried with the same idempotency key."""
+        responses, keys = [], []
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def do_GET(self):
+                keys.append(self.headers["Idempotency-Key"])
+                self.wfile.write(responses.pop(0))
+
+        with http.server.HTTPServer(("127.0.0.1", 0), Handler) as server, mock.patch("time.sleep"):
+            threading.Thread(target=server.serve_forever, daemon=True).start()
+            for truncated in (
+                b"HTTP/1.1 2",
+                b'HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n{"a',
+                b'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n63\r\n{"a',
+                b'HTTP/1.1 200 OK\r\n\r\n{"a',
+                b'HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n\r\ndata: {"a',
+                b'HTTP/1.1 503 Service Unavailable\r\nContent-Length: 99\r\n\r\n{"a',
+                b'HTTP/1.1 409 Conflict\r\n\r\n{"a',
+            ):
+                with self.subTest(truncated):
+                    responses[:] = truncated, b'HTTP/1.1 200 OK\r\n\r\n{"a": 1}'
+                    self.assertEqual(_send(f"http://127.0.0.1:{server.server_port}"), {"a": 1})
+                    self.assertEqual(keys[-1], keys[-2])
+            server.shutdown()
 
     def test_no_table(self):
         result = subprocess.run([*COMMAND, "--table", "nope"], capture_output=True, text=True, check=False)

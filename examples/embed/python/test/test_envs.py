@@ -202,5 +202,17 @@ class PettingZoo(unittest.TestCase):
         self.assertEqual(env.render(), other.render())
 
 
+class Arguments(unittest.TestCase):
+    def test_rules_are_copied(self):
+        for make in cardverse.gymnasium.Env, functools.partial(cardverse.gymnasium.VectorEnv, 1), cardverse.pettingzoo.Env:
+            with self.subTest(make):
+                rules = {"rounds": 2, "enders": ["8"]}
+                env = make(rules=rules)
+                rules["rounds"] = 3
+                rules["enders"].append("9")
+                env.reset(seed=1)
+                self.assertIn('"4x2+last,enders=8"', env._matches.record(0))
+
+
 if __name__ == "__main__":
     unittest.main()

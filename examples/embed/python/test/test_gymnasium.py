@@ -8,6 +8,7 @@ import itertools
 import pickle
 import unittest
 import warnings
+from unittest import mock
 
 import cardverse
 import gymnasium
@@ -28,6 +29,29 @@ class Conventions(unittest.TestCase):
             for n in range(100):
                 check_env(gymnasium.make("cardverse/Core7-v0", seat=n % 2).unwrapped)
                 check_env(gymnasium.make(PRESIDENT, seat=n % 3, players=3 + n % 4, rules={"rounds": 1 + n % 5}).unwrapped)
+
+    def test_failing_opponent(self):
+        """After an opponent has failed, in reset or in step, the learner never gets that seat."""
+        for error, seat in itertools.product((RuntimeError, KeyboardInterrupt), (0, 1)):
+            with self.subTest(error=error, seat=seat):
+                opponent = mock.Mock(side_effect=error)
+                env = Env(seat=seat, opponents=opponent)
+                for _ in range(2):  # the second time follows a finished match
+                    opponent.side_effect = error
+                    with self.assertRaises(error):
+                        env.reset()
+                        env.step(env.action_masks().argmax())
+                    abandoned_hand = opponent.call_args.args[0]
+                    self.assertEqual(np.flatnonzero(env.action_masks()).tolist(), [0])
+                    self.assertRaises(gymnasium.error.ResetNeeded, env.step, 0)
+
+                    opponent.reset_mock()
+                    opponent.side_effect = lambda _, mask: mask.argmax()
+                    env.reset()
+                    self.assertRaises(cardverse.Error, env.step, env.action_masks().argmin())
+                    while not env.step(env.action_masks().argmax())[2]:
+                        pass
+                    self.assertFalse(np.array_equal(opponent.call_args_list[0].args[0], abandoned_hand))
 
     def test_illegal(self):
         strict, lenient = Env(), gymnasium.make(PRESIDENT)

@@ -68,6 +68,18 @@ class Readme(unittest.TestCase):
                 self.assertEqual(variables["log"], variables["whole"])
                 self.assertRegex(variables["log"][-1], "wins the match|tie for first place")
 
+    def test_list_of_moves_with_start_counters(self) -> None:
+        """The list has no repeated or undone lines if the observations do not begin at 0."""
+        seats = ["person", "easy", "easy"]
+        with cardverse.open("president", seats) as match:
+            record = cardverse.ask(type="record", match=match.number)["record"]
+        record["start"] = reducer.create("president", {"players": 3}).deal(1).state.position
+        record["tags"] = {"prior": {"observed": 40, "made": [3, 3, 3]}}
+        resumed = cardverse.resume(record, seats)
+        with mock.patch("cardverse.open", return_value=resumed), contextlib.redirect_stdout(io.StringIO()) as output:
+            exec(find_example("log = []"), {})  # noqa: S102 (the source is our own README)
+        self.assertEqual(output.getvalue(), "True\n")
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -133,12 +133,14 @@ class Train(unittest.TestCase):
         matches = Matches("president", 500, seats=["learner", "expert", "expert", "expert"], seed=2)
         before = matches.arrays()
         matches.look(before)
+        own = matches.look()
         threading.Timer(0.3, os.kill, [os.getpid(), signal.SIGINT]).start()
         with self.assertRaises(KeyboardInterrupt):
             for _ in range(1000):
                 actions = matches.sample()
                 matches.look(before)
                 matches.step(actions)
+        np.testing.assert_equal((own.observations, own.masks, own.seats), (before.observations, before.masks, before.seats))
         now = matches.look()
         self.assertTrue((now.observations == before.observations).all())
 
