@@ -218,6 +218,7 @@ func TestStorageFailure(t *testing.T) {
 				b.press(removeMatchButton) // the warning may cover it
 				b.text("#notice p + p")
 				b.requireVisible("#notice button")
+				require.Zero(t, eval[int](b, `document.querySelector("#page").offsetTop - document.querySelector("#loading").offsetTop`), "notices move nothing")
 				b.checkScreen("unsaved-with-undo")
 				b.click(undoButton)
 				b.text(resumeMatchButton)
