@@ -45,7 +45,7 @@ class Env(gymnasium.Env):
     """
 
     metadata = {"render_modes": ["ansi", "human"], "render_fps": 1}
-    _abandoned = False  # an opponent has failed; a class attribute, because older pickles lack it
+    _abandoned = False  # an exception has ended the match; a class attribute, because older pickles lack it
 
     def __init__(
         self,
@@ -72,16 +72,17 @@ class Env(gymnasium.Env):
     def reset(self, *, seed: int | None = None, options: dict[str, Any] | None = None) -> tuple[np.ndarray, dict[str, Any]]:
         one_of("options", options, None, {})
         super().reset(seed=seed)
+        self._abandoned = True  # until the opponents have played
         if seed is not None or self._matches is None:
             self.close()
             self._matches = self._start(seed=int(self.np_random.integers(1 << 63)))
         elif not self._fresh:
             self._matches.reset(0)
-        self._fresh = self._abandoned = False
+        self._fresh = False
         now = self._matches.look()
         while now.seats[0] != self._seat:
             now = self._reply(now)
-        self._now = now
+        self._abandoned, self._now = False, now
         if self.render_mode == "human":
             self.render()
         return now.observations[0].copy(), {"action_mask": now.masks[0].astype(np.int8)}
@@ -91,12 +92,18 @@ class Env(gymnasium.Env):
             raise gymnasium.error.ResetNeeded("no match in progress: call reset() first")
         actions, info = _replace(self._illegal, [integer("action", action)], self._now.masks)
         info = {name: bool(value[0]) for name, value in info.items()}
-        now = self._matches.step(actions)
-        reward = float(now.rewards[0, self._seat])
-        while now.seats[0] != self._seat and not now.over[0]:
-            now = self._reply(now)
-            reward += float(now.rewards[0, self._seat])
-        self._fresh, self._now = bool(now.over[0]), now
+        self._now = now = self._matches._own  # every step overwrites these arrays
+        now.over[0] = False  # a match may have ended during reset
+        try:
+            self._matches.step(actions)
+            reward = float(now.rewards[0, self._seat])
+            while now.seats[0] != self._seat and not now.over[0]:
+                self._reply(now)
+                reward += float(now.rewards[0, self._seat])
+            self._fresh = bool(now.over[0])
+        except BaseException:  # including Ctrl-C; the learner can retry only at its own turn in the same match
+            self._abandoned = bool(now.seats[0] != self._seat or now.over[0])
+            raise
         if self.render_mode == "human":
             self.render()
         if self._fresh:
@@ -113,12 +120,8 @@ class Env(gymnasium.Env):
         return render(self.render_mode, _started(self._matches), self._now if self._fresh else None, 0, self._seat)
 
     def _reply(self, now):
-        try:
-            action = self._others[int(now.seats[0])](now.observations[0].copy(), now.masks[0].copy())
-            return self._matches.step(_no_skip([integer("the opponent's action", action)]))
-        except BaseException:  # including Ctrl-C: the match is left at the opponent's turn
-            self._abandoned = True
-            raise
+        action = self._others[int(now.seats[0])](now.observations[0].copy(), now.masks[0].copy())
+        return self._matches.step(_no_skip([integer("the opponent's action", action)]))
 
     def close(self) -> None:
         if self._matches is not None:

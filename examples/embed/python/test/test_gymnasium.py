@@ -14,7 +14,7 @@ import cardverse
 import gymnasium
 import numpy as np
 from cardverse.gymnasium import Env, VectorEnv
-from cardverse.train import SKIP
+from cardverse.train import SKIP, Matches
 from gymnasium.utils.env_checker import check_env
 from gymnasium.vector import AutoresetMode
 from gymnasium.wrappers.vector import NormalizeObservation, RecordEpisodeStatistics
@@ -52,6 +52,22 @@ class Conventions(unittest.TestCase):
                     while not env.step(env.action_masks().argmax())[2]:
                         pass
                     self.assertFalse(np.array_equal(opponent.call_args_list[0].args[0], abandoned_hand))
+
+    def test_interrupt_after_the_move(self):
+        """Ctrl-C can arrive just after the engine has applied the learner's move."""
+        step = Matches.step
+
+        def interrupted(*arguments):
+            step(*arguments)
+            raise KeyboardInterrupt
+
+        for opponents in "easy", lambda _, mask: mask.argmax():  # the match ends, or an opponent is to move
+            env = Env("core7", opponents=opponents)
+            env.reset(seed=1)
+            with mock.patch.object(Matches, "step", interrupted), self.assertRaises(gymnasium.error.ResetNeeded):
+                for _ in range(2 if callable(opponents) else 20):
+                    with contextlib.suppress(KeyboardInterrupt):
+                        env.step(env.action_masks().argmax())
 
     def test_illegal(self):
         strict, lenient = Env(), gymnasium.make(PRESIDENT)
