@@ -101,7 +101,7 @@ func TestRemove_DoubleTap(t *testing.T) {
 		b.settle()
 		at := b.center(second)
 		b.tap(first)
-		b.text(undoButton)
+		b.settle()
 		b.touchAtTime(b.lastInput+seconds, "touchStart", at)
 		b.touch("touchEnd")
 	}
@@ -131,26 +131,30 @@ func TestRemove_DoubleTap(t *testing.T) {
 	require.Equal(t, "b c", b.storedIDs("playing"))
 
 	b.click(removeMatchButton)
-	b.click(closeNoticeButton)
+	b.settle()
+	eval[any](b, fmt.Sprintf(`scrollBy(0, %f)`, b.center(removeMatchButton).Y-b.center(closeNoticeButton).Y))
+	tapTwice(removeMatchButton, removeMatchButton, 0.2) // Close now covers it
+	require.Equal(t, "c", b.storedIDs("playing"), "closing the notice changes no match")
 	require.Empty(t, b.text("#notice"))
-	require.Equal(t, "c", b.storedIDs("playing"), "closing the notice undoes nothing")
 }
 
-// While the engine loads, a removed match stays listed, so the player taps it again or tries to continue it.
+// While the engine loads, a removed match stays listed, so the player taps it again or continues a match.
 func TestRemove_WhileEngineLoads(t *testing.T) {
 	t.Parallel()
-	b := openWithoutEngine(t)
-	b.storeMatches("a", "b")
-	release := b.reloadWithoutEngine()
-	b.click(removeMatchButton)
-	b.click(removeMatchButton)
-	b.click(resumeMatchButton)
-	release()
-	require.Equal(t, "b", b.storedIDs("playing"))
-	require.Contains(t, b.text("#notice"), "You resigned")
-	b.click(undoButton)
-	require.Equal(t, "a b", b.storedIDs("playing"))
-	require.Empty(t, b.storedIDs("results"))
+	for _, resume := range []string{resumeMatchButton, ".kept li:last-child button"} {
+		b := openWithoutEngine(t)
+		b.storeMatches("a", "b")
+		release := b.reloadWithoutEngine()
+		b.click(removeMatchButton)
+		b.click(removeMatchButton)
+		b.click(resume)
+		release()
+		require.Equal(t, "b", b.storedIDs("playing"))
+		require.Contains(t, b.text("#notice"), "You resigned")
+		b.click(undoButton)
+		require.Equal(t, "a b", b.storedIDs("playing"))
+		require.Empty(t, b.storedIDs("results"))
+	}
 }
 
 func TestAbandonedStartDoesNotReplaceMatch(t *testing.T) {
@@ -236,4 +240,31 @@ func TestStorageFailure(t *testing.T) {
 			require.Len(t, b.exportedIDs(), 2)
 		})
 	}
+}
+
+// A tab that could not save a match keeps a copy, which must not replace the result that another tab has stored since.
+func TestStorageFailure_KeepsOtherResult(t *testing.T) {
+	t.Parallel()
+	p := newProfile(t, phone, *seed)
+	p.workerScript.Store(`{
+		const store = IDBObjectStore.prototype, put = store.put;
+		store.put = () => { store.put = put; throw new DOMException("full", "QuotaExceededError"); };
+	}`)
+	b := p.tab("/", noServiceWorker)
+	b.storeMatches("a")
+	b.visit("#match=a")
+	b.click(closeNoticeButton)
+	b.click(backButton)
+	b.text(removeMatchButton)
+	eval[any](b, `new Promise((done) => {
+		indexedDB.open("cardverse matches").onsuccess = ({ target: { result } }) => {
+			const transaction = result.transaction(["playing", "results"], "readwrite");
+			transaction.objectStore("playing").delete("a");
+			transaction.objectStore("results").put({ ...`+resultsFile("a")+`.results[0], record: "finished" });
+			transaction.oncomplete = () => done(result.close());
+		};
+	})`)
+	b.click(removeMatchButton)
+	b.until(`!document.querySelector(".kept")`)
+	require.Equal(t, "finished", eval[[]storedMatch](b, storedRows("results"))[0].Record)
 }

@@ -1,13 +1,15 @@
-// Protection against a double tap on a button that removes part of the page, so that other controls move under the finger.
+// Protection against a double tap on a button that removes part of the page, so that other controls come under the finger.
+// This module listens on the document, and cancels such a second tap.
 
 /** The longest pause within a double tap, in milliseconds. */
 const maxPause = 500;
 /** The greatest distance between two taps at the same place, in CSS pixels. */
 const maxDistance = 32;
-const controls = "button, label, summary, input, select, textarea";
+/** The controls that can move. Those of the notice respond to the first tap, so a tap over there is deliberate. */
+const controls = "#page :is(button, label, summary, input, select, textarea)";
 
-/** The guarded tap, and the position of each control at that time. */
-let first: { readonly tap: MouseEvent; readonly tops: ReadonlyMap<Element, number> } | undefined;
+/** The guarded tap and, if it can move controls, the position of each at that time. */
+let first: { readonly tap: MouseEvent; readonly tops?: ReadonlyMap<Element, number> } | undefined;
 /** When the latest tap began. A slow device handles its click later. */
 let pointerDownAt = 0;
 
@@ -23,14 +25,21 @@ export function guardDoubleTap(remove: () => void): (tap: MouseEvent) => void {
   };
 }
 
+/** Like guardDoubleTap, for a button that closes an overlay: a quick second tap cannot activate the control that it covered. */
+export function guardTapThrough(close: () => void): (tap: MouseEvent) => void {
+  return (tap) => {
+    first = { tap };
+    close();
+  };
+}
+
 /** Reports whether an event belongs to a tap that was aimed at the page as it was before the guarded tap. */
 function isStray({ detail, target, clientX, clientY }: MouseEvent): boolean {
   const fromKeyboard = detail === 0;
   if (!first || fromKeyboard || pointerDownAt - first.tap.timeStamp >= maxPause) return false;
+  if (Math.hypot(clientX - first.tap.clientX, clientY - first.tap.clientY) <= maxDistance) return true;
   const control = target instanceof Element && target.closest(controls);
-  if (!control) return false;
-  // The notice responds to the first tap, so only a tap at the same place reaches it by accident.
-  if (control.closest("#notice")) return Math.hypot(clientX - first.tap.clientX, clientY - first.tap.clientY) <= maxDistance;
+  if (!first.tops || !control) return false;
   return first.tops.get(control) !== topOf(control);
 }
 

@@ -130,6 +130,7 @@ function set(change: Partial<Settings>): void {
 function clear(): void {
   part?.leave();
   part = undefined;
+  notice.clear();
   const next = h("main", { id: "page" });
   page.replaceWith(next);
   page = next;
@@ -155,7 +156,6 @@ function goTo(address: string): void {
 /** Shows a part of the page until the person goes somewhere else. */
 function enter(make: () => Part): void {
   clear();
-  notice.clear();
   part = make();
   draw();
   scrollTo(0, 0);
@@ -178,12 +178,6 @@ function go(): void {
   }
   if (location.hash.startsWith("#record=")) return void openLink();
   if (server && location.hash) return join(location.hash.slice(1));
-  notice.clear();
-  goHome();
-}
-
-/** Shows the home page, and keeps the notice. */
-function goHome(): void {
   clear();
   draw();
   void rest();
@@ -242,8 +236,8 @@ async function resume(id: string): Promise<void> {
   const taken = await engine.take(id);
   if (page !== from) return; // the player has moved on
   history.replaceState(history.state, "", taken ? addressOf(taken.kept.id) : location.pathname);
-  if (taken) sit(taken.kept, Promise.resolve(taken.match));
-  else goHome(); // the notice may offer to undo a removal that was still pending
+  // A removal that was waiting for the engine has only now offered its Undo.
+  notice.keepDuring(() => (taken ? sit(taken.kept, Promise.resolve(taken.match)) : go()));
 }
 
 async function forget(id: string): Promise<void> {
@@ -341,7 +335,6 @@ async function shareMatch(match: Match): Promise<void> {
 /** Opens the record that the address holds. */
 async function openLink(): Promise<void> {
   clear();
-  notice.clear();
   draw();
   void rest();
   const { hash } = location;

@@ -144,19 +144,23 @@ async function takeReleased(): Promise<Entry | undefined> {
 /** Keeps a match that is new here, or was forgotten. */
 export async function add(entry: Entry): Promise<void> {
   const stored = { ...entry, owner: me };
-  const kept = await write(async (playing, results) => {
+  const saved = await write(async (playing, results) => {
     await done(results.delete(entry.id));
     return done(playing.put(stored));
   });
-  if (!kept) held.playing.set(entry.id, stored);
+  if (!saved) held.playing.set(entry.id, stored);
   held.results.delete(entry.id);
 }
 
 /** Keeps how a match stands now. It returns false if the match is not this tab's any more. */
 export async function update(entry: Entry): Promise<boolean> {
   const stored = { ...entry, owner: me };
+  if (held.playing.has(entry.id)) {
+    held.playing.set(entry.id, stored);
+    return true;
+  }
   let mine = true;
-  const saved = !held.playing.has(entry.id) && await write(async (playing) => {
+  const saved = await write(async (playing) => {
     const found = await done<Stored | undefined>(playing.get(entry.id));
     mine = found?.owner === me;
     if (mine) await done(playing.put(stored));
@@ -170,14 +174,16 @@ export async function remove(id: string, resultOf: (entry: Entry) => Result | un
   if (id === only) id = (await takeReleased())?.id ?? id;
   let entry: Entry | undefined = held.playing.get(id);
   const saved = await write(async (playing, results) => {
-    entry ??= await done<Entry | undefined>(playing.get(id));
+    const found = await done<Entry | undefined>(playing.get(id));
+    const finishedElsewhere = !found && (await done<Result | undefined>(results.get(id)))?.record;
+    entry = finishedElsewhere ? undefined : (entry ?? found);
     const result = entry && resultOf(entry);
     if (result) await done(results.put(result));
     await done(playing.delete(id));
   });
   held.playing.delete(id);
-  const unsaved = !saved && entry && resultOf(entry);
-  if (unsaved) held.results.set(id, unsaved);
+  const result = entry && resultOf(entry);
+  if (result && !saved) held.results.set(id, result);
   return entry;
 }
 
@@ -195,11 +201,11 @@ export async function results(): Promise<Result[]> {
 
 /** Adds results, all or none. Those that are there stay. */
 export async function addResults(more: readonly Result[]): Promise<void> {
-  const kept = await write(async (_, results) => {
+  const saved = await write(async (_, results) => {
     const known = new Set(await done(results.getAllKeys()));
     for (const result of more) if (!known.has(result.id)) results.put(result);
   });
-  if (!kept) for (const result of more) held.results.set(result.id, result);
+  if (!saved) for (const result of more) held.results.set(result.id, result);
 }
 
 /** Deletes all results, and returns them. */

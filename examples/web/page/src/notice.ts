@@ -1,6 +1,7 @@
 // The notice over the page: the latest message, and the warning that storage has failed.
 
 import { type Child, h, show } from "./dom.js";
+import { guardTapThrough } from "./doubletap.js";
 import type { Words } from "./words.js";
 
 /** A button of an alert. Pressing it also closes the alert. */
@@ -34,6 +35,13 @@ export class Notice {
     this.replace(() => null);
   }
 
+  /** Calls a function that changes the screen, and keeps the message that this would remove. */
+  keepDuring(change: () => void): void {
+    const { message } = this;
+    change();
+    this.replace(message);
+  }
+
   /** Warns that a write to storage has failed, once per page load. */
   warnUnsaved(): void {
     if (this.warning !== "unneeded") return;
@@ -59,10 +67,10 @@ export class Notice {
 
 function drawAlert(key: string, text: string, choices: readonly Choice[], close: () => void): Child {
   const buttons = choices.map(({ label, press }) => {
-    const onclick = (): void => {
+    const onclick = guardTapThrough(() => {
       close();
       press?.();
-    };
+    });
     return [" ", h("button", { type: "button", onclick }, label)];
   });
   return h("p", { key, role: "alert" }, h("span", null, text), buttons);

@@ -110,7 +110,7 @@ export const presidentBoard: Board<View> = {
     const house = houseRules(words, view.rules, view.reversed, view.round);
     return [
       going && (drawGave(s) || (view.rules.rounds > 1 && h("p", { class: "quiet" }, words.round(view.round, view.rules.rounds)))),
-      going && house.length > 0 && h("p", { class: "quiet house-rules" }, house.map(([short]) => short).join(" · ")),
+      going && house.length > 0 && h("p", { class: house.length > 2 ? "quiet many-rules" : "quiet" }, house.map(([short]) => short).join(" · ")),
       going && h("div", { class: `order${view.reversed ? " reversed" : ""}`, role: "img", "aria-label": `${words.order}: ${order.map(shownRank).join(" ")}. ${view.reversed ? words.reversed : ""}` },
         h("span", { class: "end" }, words.low),
         order.map((rank) => h("span", { key: rank, class: top && rankOf(top.cards[0]!) === rank ? "rank now" : "rank" }, shownRank(rank))),

@@ -110,6 +110,7 @@ async function answer(request: Exclude<border.Request, border.UndoRequest | bord
       await addResults(request.results);
       return { type: "none" };
     case "clear results":
+      await saving; // so that the last Undo on offer is that of the last tap
       return { type: "results", results: await clearResults() };
     case "begin": {
       const navigation = await navigate();
@@ -209,7 +210,10 @@ async function navigate(): Promise<number> {
   return navigation;
 }
 
-/** Makes a match the one that is saved. If the player has left its screen in the meantime, it closes the match instead. */
+/**
+ * Makes a match the one that is saved. If the player has left its screen in the meantime, it closes the match instead,
+ * and the page ignores the response.
+ */
 function arrive(navigation: number, match: number, entry: Entry): OwnAnswer {
   if (navigation === navigations) return sitDown(match, entry);
   void call({ v: 1, type: "close", match });
