@@ -37,11 +37,13 @@ func (b *board) pairs() [2]pair { // P22, H6
 // pairOf returns the pair to which a seat belongs in this round. It reports false if there is none or the deal is
 // incomplete.
 func (b *board) pairOf(seat cards.Seat) (pair, bool) {
-	if b.dealt == 0 && seat >= 0 {
-		for _, p := range b.pairs() {
-			if p.giver == seat || p.taker == seat {
-				return p, true
-			}
+	isFirstRound := b.previous.Len() == 0 // it has no pairs, so View can skip computing them
+	if isFirstRound || b.dealt != 0 || seat < 0 {
+		return pair{}, false
+	}
+	for _, p := range b.pairs() {
+		if p.giver == seat || p.taker == seat {
+			return p, true
 		}
 	}
 	return pair{}, false

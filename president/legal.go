@@ -2,7 +2,6 @@ package president
 
 import (
 	"iter"
-	"slices"
 
 	"github.com/cardverse/rules/cards"
 )
@@ -156,17 +155,27 @@ func (s State) AppendLegal(dst []Action, seat cards.Seat) []Action {
 	}
 	hand := s.locations.hand(seat)
 	if s.top == 0 { // P7
-		first := len(dst)
+		if s.beats == threeOfClubs { // H1
+			return appendOpenings(dst, seat, hand)
+		}
+		dst = allocateIfNoCapacity(dst, 2*sizeOf(hand))
 		for k := range 4 {
 			dst = appendSets(dst, seat, hand, k+1)
 		}
-		if s.beats == threeOfClubs { // H1
-			other := func(a Action) bool { return !contains(a.cards, threeOfClubs) }
-			dst = dst[:first+len(slices.DeleteFunc(dst[first:], other))]
-		}
 		return dst
 	}
-	return append(appendSets(dst, seat, hand&s.beats, s.top.Len()), Action{KindPass, seat, 0}) // P8
+	hand &= s.beats // P8
+	dst = allocateIfNoCapacity(dst, sizeOf(hand)+1)
+	return append(appendSets(dst, seat, hand, sizeOf(s.top)), Action{KindPass, seat, 0})
+}
+
+// allocateIfNoCapacity returns dst, or a new slice for an estimated number of actions if dst has no capacity. That saves
+// growing a nil slice several times. Any other slice is kept, because it may be large enough even if the estimate is larger.
+func allocateIfNoCapacity(dst []Action, estimate int) []Action {
+	if cap(dst) == 0 {
+		return make([]Action, 0, estimate)
+	}
+	return dst
 }
 
 // AppendDistinct is like AppendLegal, but among actions that differ only in suits (P2) it keeps the one with the lowest

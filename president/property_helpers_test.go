@@ -226,12 +226,22 @@ func bySeat[T any](players int, valueOf func(cards.Seat) T) []T {
 	return values
 }
 
-// expectAppends checks that a function appends exactly the wanted actions to a slice that is not empty.
+// expectAppends checks that a function appends exactly the wanted actions, as append would: it keeps the slice's
+// contents, reuses an array that is just large enough, and leaves nil unchanged if there is nothing to append.
 func expectAppends(t *rapid.T, want []president.Action, appendTo func([]president.Action) []president.Action, what ...any) {
 	foreign := president.Pass(9) // never legal
 	got := appendTo([]president.Action{foreign})
 	expectList(t, want, got[1:], what...)
 	expect(t, foreign, got[0], "the element before the appended actions")
+
+	if len(want) == 0 {
+		expect(t, true, appendTo(nil) == nil, "appending nothing to nil returns nil")
+		return
+	}
+	exact := make([]president.Action, len(want))
+	got = appendTo(exact[:0])
+	expectList(t, want, got, what...)
+	expect(t, true, &got[0] == &exact[0], "a slice with exactly enough capacity is reused for", want)
 }
 
 // withoutSuitVariants returns the first of each group of actions that differ only in suits.

@@ -46,6 +46,14 @@ func lowestOfEach(set cards.Set) cards.Set {
 	return set & negated
 }
 
+// kthOfEach returns the kth lowest card of each rank of which a set has at least k cards.
+func kthOfEach(set cards.Set, k int) cards.Set {
+	for range k - 1 {
+		set &^= lowestOfEach(set)
+	}
+	return lowestOfEach(set)
+}
+
 // appendLeads appends one set per rank and size, so it appends as many sets as the hand has cards. It splits the hand
 // into layers: the lowest card of each rank, then the second lowest, and so on. Each card of layer k completes a set of
 // size k.
@@ -104,15 +112,28 @@ var (
 
 // appendSets appends every set of k cards of one rank.
 func appendSets(dst []Action, seat cards.Seat, hand cards.Set, k int) []Action {
-	for r := cards.Three; r <= cards.Two; r++ {
-		have := (hand >> (4 * r)) & 0xf
-		if sizeOf(have) < k {
-			continue
+	if k == 1 {
+		for ; hand != 0; hand &= hand - 1 {
+			lowestCard := hand & -hand
+			dst = append(dst, Action{KindPlay, seat, lowestCard})
 		}
+		return dst
+	}
+	for ranks := kthOfEach(hand, k); ranks != 0; ranks &= ranks - 1 {
 		for _, suits := range subsets[sizeEnd[k-1]:sizeEnd[k]] {
-			if suits&^have == 0 {
-				dst = append(dst, Action{KindPlay, seat, suits << (4 * r)})
+			if set := suits << laneStart(ranks); contains(hand, set) {
+				dst = append(dst, Action{KindPlay, seat, set})
 			}
+		}
+	}
+	return dst
+}
+
+// appendOpenings appends every set that contains the 3 of clubs.
+func appendOpenings(dst []Action, seat cards.Seat, hand cards.Set) []Action { // H1
+	for _, suits := range subsets {
+		if set := suits << laneStart(threeOfClubs); contains(set, threeOfClubs) && contains(hand, set) {
+			dst = append(dst, Action{KindPlay, seat, set})
 		}
 	}
 	return dst
