@@ -41,6 +41,21 @@ func BenchmarkPlayout(b *testing.B) {
 	b.ReportMetric(float64(actions)/float64(matches), "actions/match")
 }
 
+// BenchmarkReadmeLoop plays whole random matches as the README's program for President does: each action costs View,
+// AppendLegal into a new slice, a random choice and Apply.
+func BenchmarkReadmeLoop(b *testing.B) {
+	b.ReportAllocs()
+	pick := rand.New(rand.NewPCG(1, 2)).IntN
+	for b.Loop() {
+		s, _ := core7.New(core7.Default())
+		for s.Phase() != core7.Over {
+			legal := s.View(s.Pending().First()).AppendLegal(nil)
+			s, sinkEvents, _ = s.Apply(legal[pick(len(legal))])
+		}
+		sinkState = s
+	}
+}
+
 // benchStep is a state with a legal action.
 type benchStep struct {
 	state  core7.State

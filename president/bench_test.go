@@ -87,6 +87,27 @@ func BenchmarkMatch(b *testing.B) {
 	}
 }
 
+// BenchmarkReadmeLoop plays whole random matches with four seats as the README's program does: each action of a player
+// costs View, AppendLegal into a new slice, a random choice and Apply.
+func BenchmarkReadmeLoop(b *testing.B) {
+	b.ReportAllocs()
+	pick := rand.New(rand.NewPCG(1, 2)).IntN
+	nextAction := func(s president.State) president.Action {
+		if s.Phase() == president.Dealing {
+			return s.Shuffled(pick)[0]
+		}
+		legal := s.View(s.Pending().First()).AppendLegal(nil)
+		return legal[pick(len(legal))]
+	}
+	for b.Loop() {
+		s, _ := president.New(president.Default(4))
+		for s.Phase() != president.Over {
+			s, sinkEvents, _ = s.Apply(nextAction(s))
+		}
+		sinkState = s
+	}
+}
+
 // benchStep is a state with a legal action.
 type benchStep struct {
 	state  president.State
