@@ -16,9 +16,10 @@ import (
 // and copies of a state share the deck.
 type (
 	deckState struct {
-		deck  []byte
-		taken int
-		bug   *deckBug
+		deck    []byte
+		taken   int
+		bug     *deckBug // in Apply, and therefore in Next
+		nextBug *deckBug // in Next alone
 	}
 	deckView   struct{ seat, turn cards.Seat }
 	deckAction struct{ Seat cards.Seat }
@@ -52,6 +53,9 @@ func (s deckState) Apply(a *deckAction) (deckState, []snapEvent, error) {
 }
 
 func (s deckState) Next(a *deckAction) (deckState, error) {
+	if s.nextBug != nil && s.nextBug.seat == a.Seat {
+		s.nextBug.modify(s.deck)
+	}
 	next, _, err := s.Apply(a)
 	return next, err
 }
@@ -113,11 +117,17 @@ func notationWithMaps(count, keys int) func(deckState) string {
 func testDeckBugs(t *testing.T) {
 	start := func(bug *deckBug) deckState { return deckState{deck: []byte("abcde"), bug: bug} }
 	deal, draw, illegal := &deckAction{cards.Chance}, &deckAction{0}, &deckAction{1}
-	play := func(g deckSuite, bug *deckBug) func(gametest.T) {
+	playFrom := func(g deckSuite, s deckState) func(gametest.T) {
 		g.Tries = func(deckState) []*deckAction { return []*deckAction{illegal} }
 		return func(t gametest.T) {
-			g.Play(t, deckMatch{Start: start(bug), Players: 1, Actions: []*deckAction{deal, draw}})
+			g.Play(t, deckMatch{Start: s, Players: 1, Actions: []*deckAction{deal, draw}})
 		}
+	}
+	play := func(g deckSuite, bug *deckBug) func(gametest.T) { return playFrom(g, start(bug)) }
+	playWithBugInNext := func(g deckSuite, bug *deckBug) func(gametest.T) {
+		s := start(nil)
+		s.nextBug = bug
+		return playFrom(g, s)
 	}
 	playInRandomOrder := func(count, keys int) func(gametest.T) {
 		return func(t gametest.T) {
@@ -157,6 +167,9 @@ func testDeckBugs(t *testing.T) {
 		{"a deal rotates the deck", inPlace, play(plain, &deckBug{deal.Seat, rotate})},
 		{"a deal reverses the deck", inPlace, play(plain, &deckBug{deal.Seat, reverse})},
 		{"a rejected action reverses the deck", inPlace, play(plain, &deckBug{illegal.Seat, reverse})},
+		{"Next alone rotates the deck in a deal", "Next " + inPlace, playWithBugInNext(plain, &deckBug{deal.Seat, rotate})},
+		{"Next alone rotates the deck in a position's last try", "after 0 actions, at abcde 0: a method " + inPlace,
+			playWithBugInNext(plain, &deckBug{illegal.Seat, rotate})},
 		{"a map whose order usually repeats", "", playInRandomOrder(1, 2)},
 		{"maps with a rare order", "", playInRandomOrder(3, 2)},
 		{"maps whose order never repeats", "", playInRandomOrder(8, 13)},

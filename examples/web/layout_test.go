@@ -251,7 +251,7 @@ func TestLayout_CrowdedTable(t *testing.T) {
 			top, _ := s.Top()
 			return s.Round() == 1 && s.Turn() == 0 && top.Len() > 1 && s.Hand(0).Len() > 7
 		}))
-		eval[any](b, `document.querySelector(".guide button")?.click()`)
+		b.click(".guide button")
 		for _, size := range [][2]int64{{450, 715}, {375, 667}, {390, 715}, {430, 769}} {
 			name := fmt.Sprintf("%dx%d-crowded-%d", size[0], size[1], players)
 			b.display.width, b.display.height = size[0], size[1]

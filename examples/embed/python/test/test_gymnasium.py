@@ -36,10 +36,10 @@ class Conventions(unittest.TestCase):
             with self.subTest(error=error, seat=seat):
                 opponent = mock.Mock(side_effect=error)
                 env = Env(seat=seat, opponents=opponent)
-                for _ in range(2):  # the second time follows a finished match
+                for seed in 1, None:  # the second time follows a finished match, and continues from the same seed
                     opponent.side_effect = error
                     with self.assertRaises(error):
-                        env.reset()
+                        env.reset(seed=seed)
                         env.step(env.action_masks().argmax())
                     abandoned_hand = opponent.call_args.args[0]
                     self.assertEqual(np.flatnonzero(env.action_masks()).tolist(), [0])

@@ -71,11 +71,11 @@ class Readme(unittest.TestCase):
     def test_list_of_moves_with_start_counters(self) -> None:
         """The list has no repeated or undone lines if the observations do not begin at 0."""
         seats = ["person", "easy", "easy"]
-        with cardverse.open("president", seats) as match:
+        with cardverse.open("president", seats, seed=1) as match:
             record = cardverse.ask(type="record", match=match.number)["record"]
         record["start"] = reducer.create("president", {"players": 3}).deal(1).state.position
         record["tags"] = {"prior": {"observed": 40, "made": [3, 3, 3]}}
-        resumed = cardverse.resume(record, seats)
+        resumed = cardverse.resume(record, seats, seed=1)
         with mock.patch("cardverse.open", return_value=resumed), contextlib.redirect_stdout(io.StringIO()) as output:
             exec(find_example("log = []"), {})  # noqa: S102 (the source is our own README)
         self.assertEqual(output.getvalue(), "True\n")
