@@ -5,7 +5,8 @@ package cards
 // A termination does not name a winner. How a resignation or a timeout is scored is up to the application.
 //
 // It takes effect after a record's last action. Text that is cut between two actions therefore reads as a match that was
-// terminated earlier; JSON and the binary form detect truncation.
+// terminated earlier. If it is cut inside its last action, that action can also change, as from 3:play=3c3h to 3:play=3c.
+// JSON and the binary form detect truncation.
 type Termination struct {
 	Cause Cause
 	Seat  Seat // the seat that resigned, timed out or left; 0 for the other causes

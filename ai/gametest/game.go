@@ -36,7 +36,8 @@ type Model[A any] interface {
 
 // Game describes a game to the suite. Set Notation; the other fields are optional.
 type Game[S game.State[S, V, A, E], V game.View[A], A game.Action, E game.Event[O], O any] struct {
-	// Notation writes a position as text. Different positions have different texts.
+	// Notation writes a position as text. Different positions have different texts. [Game.Play] calls it after every
+	// attempted action, so it should be cheap. It should list the contents of any map in sorted order.
 	Notation func(S) string
 	// Parse parses the output of Notation.
 	Parse func(string) (S, error)
@@ -91,7 +92,8 @@ var nonPlayers = [...]cards.Seat{cards.Chance, cards.Nobody, cards.MaxSeat + 1, 
 //   - the notation round-trips through Parse, if set
 //
 // The checks of the model's position, of Parse and of changes in place need a Notation. If it lists maps in
-// random order, a change in place that only reorders the text may go undetected.
+// random order, a change in place that only reorders the text may go undetected. If even the text's bytes vary
+// from call to call, every change in place goes undetected.
 func (g Game[S, V, A, E, O]) Play(t T, m Match[S, A]) {
 	t.Helper()
 	start := g.notation(m.Start)

@@ -8,7 +8,9 @@
 // a title. Put an empty line before such text, or it is taken for part of the preceding record.
 //
 // A text record has no end marker: it ends where the next one begins. One that was cut off between two actions therefore
-// reads as a shorter match. Record.Validate detects this if the record is tagged finished.
+// reads as a shorter match. Its final newline is optional, so one that was cut off inside its last action can even end
+// with a move that nobody made: 3:play=3c3h becomes 3:play=3c. Record.Validate detects both if the record is tagged
+// finished. JSON detects every truncation.
 package archive
 
 import (

@@ -22,7 +22,8 @@ import (
 // other error, a *[cards.ParseError] or [ErrGame], the match is nil.
 //
 // Notation has no end marker, so an unfinished or terminated record that is cut between two actions reads as a shorter
-// match. JSON and the binary form detect every truncation.
+// match. One that is cut inside its last action can end with a move that nobody made: 3:play=3c3h becomes 3:play=3c.
+// JSON and the binary form detect every truncation.
 func Read(record []byte, games ...Game) (Match, error) {
 	if !slices.ContainsFunc(games, func(g Game) bool { return g != nil }) {
 		return nil, &gameError{"match: Read needs at least one game, such as match.Core7()"}
