@@ -32,18 +32,25 @@ interface Ending {
   readonly failed?: (tell: (cause: unknown) => void) => void;
 }
 
+/** The number of the last request. All connections share it, because each one on a port receives every response. */
+let lastNumber: number | undefined;
+
 /**
- * The number of the last request. All connections share it, because each one on a port receives every response. The random
- * start separates them from those of another copy of this package.
+ * Returns the number of a new request. The random start separates it from those of another copy of this package. It does
+ * not come from Math.random, which a program may have seeded for its deals; without crypto, it comes from the clock.
  */
-let lastNumber = Math.floor(Math.random() * 2 ** 30);
+function nextNumber(): number {
+  lastNumber ??= (globalThis.crypto?.getRandomValues?.(new Uint32Array(1))[0] ?? Date.now() * 1000) % 2 ** 30;
+  return ++lastNumber;
+}
 
 /** Posts a request. One that cannot be cloned, such as a Proxy from Vue, goes as a JSON copy, which is all that the engine reads. */
 function post(port: Port, number: number, request: border.Request): void {
   try {
     port.postMessage({ number, request });
   } catch (error) {
-    if ((error as Error | undefined)?.name !== "DataCloneError") throw error;
+    const name = (error as Error | undefined)?.name;
+    if (name !== "DataCloneError" && name !== "TypeError") throw error; // Deno throws the latter
     port.postMessage({ number, request: JSON.parse(JSON.stringify(request)) });
   }
 }
@@ -55,7 +62,7 @@ export function connect(port: Port, { language, close, failed }: { language?: bo
     waiting.delete(message.number);
   });
   const { call, end } = calls((request, answer, fail) => {
-    const number = ++lastNumber;
+    const number = nextNumber();
     post(port, number, request);
     waiting.set(number, (message) => (message.answer ? answer(message.answer) : fail(new Error(message.error))));
   });

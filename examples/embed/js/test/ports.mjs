@@ -3,7 +3,12 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { connect, serve, start } from "cardverse-rules";
+
+// A program may have seeded Math.random for its deals, so neither the import nor a port may draw from it.
+const { random } = Math;
+Math.random = () => assert.fail("the package drew from Math.random");
+const { connect, serve, start } = await import("cardverse-rules");
+const require = createRequire(import.meta.url);
 
 /** Wraps an object and its contents in proxies, as Vue's ref does. */
 const reactive = (value) => (value && typeof value === "object" ? new Proxy(value, { get: (target, key) => reactive(target[key]) }) : value);
@@ -16,9 +21,17 @@ const [recipe] = /const engine = .*serve\(.*self\);/s.exec(readFileSync("node_mo
 const served = new Function("start", "serve", "self", `${recipe.replaceAll("*", "")} return engine;`)(start, serve, port1);
 
 // Each client gets its own responses, even if it uses another copy of the package.
-const clients = [connect(port2), connect(port2), createRequire(import.meta.url)("cardverse-rules").connect(port2)];
+const clients = [connect(port2), connect(port2), require("cardverse-rules").connect(port2)];
 const matches = await Promise.all(clients.map((client) => client.open({ game: "core7", seats: ["person", "easy"] })));
 assert.equal(new Set(matches.map(({ number }) => number)).size, clients.length);
+
+// A runtime may lack crypto. A copy of the package makes its first request there.
+for (const path of Object.keys(require.cache)) delete require.cache[path];
+const cryptoProperty = Object.getOwnPropertyDescriptor(globalThis, "crypto");
+delete globalThis.crypto;
+assert.equal((await require("cardverse-rules").connect(port2).call({ v: 1, type: "about" })).type, "about");
+Object.defineProperty(globalThis, "crypto", cryptoProperty);
+Math.random = random; // run, below, names its task with it
 
 const cloneable = { v: 1, type: "about", absent: undefined, bytes: Uint8Array.of(1), date: new Date(0) };
 await clients[0].call(cloneable);
