@@ -288,6 +288,14 @@ func TestPackage_OneGame(t *testing.T) {
 			require.ErrorContains(t, build.Package(pkg, game), path+" belongs to another project")
 			require.NoError(t, os.Remove(path))
 		}
+		if removed[game] != nil { // a user's license is refused even if it quotes ours
+			license := filepath.Join(pkg, "LICENSE")
+			ours, err := os.ReadFile(license)
+			require.NoError(t, err)
+			write(t, pkg, "LICENSE", string(ours)+"All other files are mine.")
+			require.ErrorContains(t, build.Package(pkg, game), license+" belongs to another project")
+			write(t, pkg, "LICENSE", string(ours))
+		}
 		require.NoError(t, build.Package(pkg, game))
 		rebuilt, err := os.ReadFile(filepath.Join(pkg, "engine.wasm"))
 		require.NoError(t, err)

@@ -69,6 +69,10 @@ func buildID(wasmExec string, dirs ...string) (string, error) {
 	return fmt.Sprintf("%.8x", sha256.Sum256(text)), err
 }
 
+// licenseHash is the SHA-256 hash of the package's LICENSE, which is the same in every release. A phrase would not
+// identify it, because a user's license may quote ours.
+const licenseHash = "4d1fc0ef07ee0c9db98130dc2827d8357261f961f6dfddd35b47f87ad7647d49"
+
 // checkNoOverwrite returns an error if the package would replace the files of another project.
 func checkNoOverwrite(out string) error {
 	read := func(name string) string {
@@ -87,8 +91,12 @@ func checkNoOverwrite(out string) error {
 	if !isOurBuild || !isOurReadme {
 		guarded = append(guarded, "README.md")
 	}
+	isOurLicense := fmt.Sprintf("%x", sha256.Sum256([]byte(read("LICENSE")))) == licenseHash
+	if !isOurBuild || !isOurLicense {
+		guarded = append(guarded, "LICENSE")
+	}
 	if !isOurBuild {
-		guarded = append(guarded, "LICENSE", "index.js", "index.d.ts", "worker.js")
+		guarded = append(guarded, "index.js", "index.d.ts", "worker.js")
 	}
 	for _, name := range guarded {
 		path := filepath.Join(out, name)
