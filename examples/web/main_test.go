@@ -43,18 +43,30 @@ func TestExportReplacesOnlyItsOwnPage(t *testing.T) {
 		require.Len(t, left, 1)
 	}
 
-	// Our output is recognized without its page: after an interrupted build, and without source maps.
-	require.NoError(t, os.Remove(index))
-	for _, pattern := range []string{"engine*", "*.map"} {
+	without := func(patterns ...string) string {
 		partial := t.TempDir()
 		require.NoError(t, os.CopyFS(partial, os.DirFS(dir)))
-		names, err := fs.Glob(os.DirFS(partial), pattern)
-		require.NoError(t, err)
-		require.NotEmpty(t, names)
-		for _, name := range names {
-			require.NoError(t, os.Remove(filepath.Join(partial, name)))
+		for _, pattern := range patterns {
+			names, err := fs.Glob(os.DirFS(partial), pattern)
+			require.NoError(t, err)
+			require.NotEmpty(t, names)
+			for _, name := range names {
+				require.NoError(t, os.Remove(filepath.Join(partial, name)))
+			}
 		}
-		require.NoError(t, clientdir.Check(partial), pattern)
+		return partial
+	}
+	// Our output is recognized without its page: after an interrupted build, and without source maps.
+	require.NoError(t, clientdir.Check(without("*.html", "engine*")))
+	require.NoError(t, clientdir.Check(without("*.html", "*.map")))
+
+	// Our manifest and icon may be replaced on their own, but vouch for no other file.
+	for _, name := range []string{"style.css", "manifest.json", "icon.svg", "worker.js"} {
+		cleaned := without("*.html", "*.js", "*.css", "*.map", "*.bin")
+		require.NoError(t, clientdir.Check(cleaned))
+		path := filepath.Join(cleaned, name)
+		require.NoError(t, os.WriteFile(path, []byte("mine"), 0o644))
+		require.ErrorContains(t, clientdir.Check(cleaned), path+" belongs to another site")
 	}
 
 	unrelated := t.TempDir()

@@ -4,6 +4,7 @@ package clientdir
 import (
 	"bytes"
 	"compress/gzip"
+	"crypto/sha256"
 	"fmt"
 	"io"
 	"io/fs"
@@ -12,7 +13,8 @@ import (
 )
 
 // Check returns an error if building the web client in dir would replace a file of another site. An index.html decides
-// whose directory it is. Without one, files may be replaced only if dir contains a build of some release.
+// whose directory it is. Without one, a file may be replaced only if dir contains a build of some release, or if it is
+// our unchanged manifest or icon.
 func Check(dir string) error {
 	name := foreignFile(os.DirFS(dir))
 	if name == "" {
@@ -37,11 +39,23 @@ func foreignFile(dir fs.FS) string {
 		"style.css", "main.js", "manifest.json", "icon.svg", "worker.js", "offline.js", "reload.js", "service-worker.js", "engine.bin",
 		"style.css.map", "main.js.map", "worker.js.map", "offline.js.map", "reload.js.map",
 	} {
-		if _, err := fs.Lstat(dir, name); err == nil {
+		if _, err := fs.Lstat(dir, name); err == nil && !isOurStaticFile(dir, name) {
 			return name
 		}
 	}
 	return ""
+}
+
+// staticHashes contains the SHA-256 hashes of the files that are the same in every release.
+var staticHashes = map[string]string{
+	"manifest.json": "00d08e644e12bfbb8a22e34c659ffc3c53a4ff34d56c2bf0245afca3938dac75",
+	"icon.svg":      "4ea40e4a8da018f9c3f76e453cbdf31cb792160bf1bf26f55a054b9f86356cc3",
+}
+
+// isOurStaticFile reports whether a file is our unchanged manifest or icon.
+func isOurStaticFile(dir fs.FS, name string) bool {
+	data, _ := fs.ReadFile(dir, name)
+	return fmt.Sprintf("%x", sha256.Sum256(data)) == staticHashes[name]
 }
 
 // hasSourceMap reports whether dir contains the client's source map, whose paths name the temporary directory of
