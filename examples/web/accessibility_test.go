@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/accessibility"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/president"
@@ -136,7 +138,7 @@ func TestAccessibility(t *testing.T) {
 	}
 }
 
-// Sentences that a phone has no room for are still in the accessibility tree, and the focus survives the end of the match.
+// Sentences that a phone has no room for are still in the accessibility tree, and the focus moves to each result.
 func TestAccessibility_LogAndFocus(t *testing.T) {
 	t.Parallel()
 	b := open(t, display{width: 390, height: 750, language: "en", theme: "light", reducedMotion: true, rounds: 1})
@@ -162,5 +164,28 @@ func TestAccessibility_LogAndFocus(t *testing.T) {
 	b.press(".at-play")
 	b.text(".result.over")
 	b.settle()
-	require.True(t, eval[bool](b, `document.activeElement.matches(".result .main")`), "Play again has the focus")
+	b.key(kb.Enter) // the second of a doubled Enter
+	b.settle()
+	require.True(t, b.hasFocus(".result.over"), "the final result has the focus")
+	b.key(kb.Tab)
+	require.True(t, b.hasFocus(".result .main"), "Tab reaches Play again")
+
+	// In a low window the buttons of a result are off the screen, and the focus must not scroll to them.
+	b.display.width, b.display.height = 844, 340
+	b.resize(b.display.width)
+	rules := president.Default(6)
+	rules.Rounds = 2
+	for round, focused := range []string{".result:not(.over) .main", ".result.over"} {
+		b.resumeAsSeat0(findRecordWithRules(t, rules, func(s president.State) bool {
+			end, err := s.Next(president.Play(0, s.Hand(0)))
+			return err == nil && s.Round() == round+1 && s.Hand(0).Len() == 1 && end.Phase() != president.Playing
+		}))
+		b.click(".hand .card")
+		eval[any](b, `scrollTo(0, 0)`)
+		b.key(kb.Enter)
+		b.text(".result")
+		b.settle()
+		assert.True(t, b.hasFocus(focused), "%s has the focus", focused)
+		assert.Zero(t, eval[float64](b, `scrollY`), "the scroll position at %s", focused)
+	}
 }

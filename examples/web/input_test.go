@@ -164,15 +164,20 @@ func (b *browser) key(key string) {
 	b.do(chromedp.KeyEvent(key, func(p *input.DispatchKeyEventParams) { p.Timestamp = when }))
 }
 
+// hasFocus reports whether the focused element matches a selector.
+func (b *browser) hasFocus(selector string) bool {
+	b.Helper()
+	return eval[bool](b, fmt.Sprintf(`document.activeElement.matches(%q)`, selector))
+}
+
 // press moves the focus to an element and activates it, using only the keyboard.
 func (b *browser) press(selector string) {
 	b.Helper()
-	focused := fmt.Sprintf(`document.activeElement.matches(%q)`, selector)
-	for presses := 0; !eval[bool](b, focused); presses++ {
+	for presses := 0; !b.hasFocus(selector); presses++ {
 		require.Less(b, presses, 100, "cannot reach %s", selector)
 		key := kb.Tab
 		// Arrow keys move among cards or radio buttons. A class selector names a control outside those groups.
-		if eval[bool](b, `document.activeElement.matches(".hand button, [type=radio]")`) && selector[0] != '.' {
+		if b.hasFocus(".hand button, [type=radio]") && selector[0] != '.' {
 			key = kb.ArrowRight
 		}
 		b.key(key)

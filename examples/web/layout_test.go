@@ -111,7 +111,9 @@ func TestLayout_Core7(t *testing.T) {
 					b.resumeStored("core7", record.Tags.Players, record.Notation())
 					b.awaitTurn()
 				}
-				check := func(screen, selector string) { b.visibleInWindows("core7-"+language+"-"+variant+"-"+screen, selector) }
+				check := func(screen, selector string) {
+					b.visibleInWindows(windowSizes, "core7-"+language+"-"+variant+"-"+screen, selector)
+				}
 				const table = ".cycle, .duel, .rounds td, .hand .card"
 
 				resume(nil)
@@ -209,11 +211,11 @@ func bothDiscard() []core7.Action {
 	}
 }
 
-// visibleInWindows checks that, at each of windowSizes, the matching elements are visible and the table does not scroll.
-func (b *browser) visibleInWindows(screen, selector string) {
+// visibleInWindows checks that, at each window size, the matching elements are visible and the table does not scroll.
+func (b *browser) visibleInWindows(sizes [][2]int64, screen, selector string) {
 	b.Helper()
 	const overflow = `(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)(document.querySelector(".middle"))`
-	for _, size := range windowSizes {
+	for _, size := range sizes {
 		name := fmt.Sprintf("%dx%d-%s", size[0], size[1], screen)
 		b.display.width, b.display.height = size[0], size[1]
 		b.resize(b.display.width)
@@ -260,4 +262,18 @@ func TestLayout_CrowdedTable(t *testing.T) {
 			b.screenshot(name)
 		}
 	}
+}
+
+// In a window of medium width, cards are large only where two rows of them leave room for the pile.
+func TestLayout_LargeCards(t *testing.T) {
+	t.Parallel()
+	b := open(t, phone)
+	b.awaitEngine()
+	b.resumeAsSeat0(findRecord(t, 4, func(s president.State) bool {
+		top, _ := s.Top()
+		return s.Turn() == 0 && top.Len() > 0 && s.Hand(0).Len() == 13
+	}))
+	b.click(".guide button")
+	sizes := [][2]int64{{900, 700}, {768, 730}, {900, 800}, {900, 864}, {768, 1024}}
+	b.visibleInWindows(sizes, "large-cards", ".pile .set:last-of-type :is(.face, .by), .hand .card")
 }

@@ -138,6 +138,58 @@ func TestRemove_DoubleTap(t *testing.T) {
 	require.Empty(t, b.text("#notice"))
 }
 
+// clickWithoutPointer activates an element as Firefox does for a screen reader, some seconds after the last input: with
+// mouse events whose detail is 1, but no pointer events. It reports whether the page accepted them.
+func (b *browser) clickWithoutPointer(selector string, seconds input.TimeSinceEpoch) bool {
+	b.Helper()
+	b.settle()
+	b.lastInput += seconds
+	at := b.center(selector)
+	return eval[bool](b, fmt.Sprintf(`["mousedown", "mouseup", "click"].map((type) => {
+		const event = new MouseEvent(type, { bubbles: true, cancelable: true, detail: 1, clientX: %f, clientY: %f });
+		Object.defineProperty(event, "timeStamp", { value: %f - performance.timeOrigin });
+		return document.querySelector(%q).dispatchEvent(event);
+	}).every(Boolean)`, at.X, at.Y, float64(b.lastInput)*1000, selector))
+}
+
+// The guard against a double tap expires for a press without pointer events too, whatever came before it.
+func TestRemove_ThenScreenReader(t *testing.T) {
+	t.Parallel()
+	for name, remove := range map[string]func(b *browser){
+		"a tap": func(b *browser) { b.tap(removeMatchButton) },
+		"a double tap": func(b *browser) {
+			b.tap(removeMatchButton)
+			b.settle()
+			b.touchAtTime(b.lastInput+0.25, "touchStart", b.center(removeMatchButton))
+			b.touch("touchEnd")
+		},
+		"a tap and a canceled touch": func(b *browser) {
+			b.tap(removeMatchButton)
+			b.settle()
+			b.touchAtTime(b.lastInput+0.25, "touchStart", b.center(removeMatchButton))
+			b.touch("touchCancel")
+		},
+		"a double press without a pointer": func(b *browser) {
+			b.timestamp()
+			require.True(b, b.clickWithoutPointer(removeMatchButton, 0))
+			require.False(b, b.clickWithoutPointer(removeMatchButton, 0.25))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := open(t, phone)
+			b.storeMatches("a", "b", "c")
+			b.reload()
+			b.awaitEngine()
+			call(b, emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{Enabled: true})
+			b.settle()
+			remove(b)
+			require.Equal(t, "b c", b.storedIDs("playing"))
+			require.True(t, b.clickWithoutPointer(resumeMatchButton, 0.6))
+			b.text(".hand")
+		})
+	}
+}
+
 // While the engine loads, a removed match stays listed, so the player taps it again or continues a match.
 func TestRemove_WhileEngineLoads(t *testing.T) {
 	t.Parallel()

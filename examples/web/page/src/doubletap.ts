@@ -10,8 +10,8 @@ const controls = "#page :is(button, label, summary, input, select, textarea)";
 
 /** The guarded tap and, if it can move controls, the position of each at that time. */
 let first: { readonly tap: MouseEvent; readonly tops?: ReadonlyMap<Element, number> } | undefined;
-/** When the latest tap began. A slow device handles its click later. */
-let pointerDownAt = 0;
+/** When the current tap began. A slow device handles its click later. A screen reader's press may have no pointer events. */
+let pointerDownAt: number | undefined;
 
 function topOf(element: Element): number {
   return Math.round(element.getBoundingClientRect().top);
@@ -34,9 +34,10 @@ export function guardTapThrough(close: () => void): (tap: MouseEvent) => void {
 }
 
 /** Reports whether an event belongs to a tap that was aimed at the page as it was before the guarded tap. */
-function isStray({ detail, target, clientX, clientY }: MouseEvent): boolean {
+function isStray({ detail, target, clientX, clientY, timeStamp }: MouseEvent): boolean {
   const fromKeyboard = detail === 0;
-  if (!first || fromKeyboard || pointerDownAt - first.tap.timeStamp >= maxPause) return false;
+  const beganAt = pointerDownAt ?? timeStamp;
+  if (!first || fromKeyboard || beganAt - first.tap.timeStamp >= maxPause) return false;
   if (Math.hypot(clientX - first.tap.clientX, clientY - first.tap.clientY) <= maxDistance) return true;
   const control = target instanceof Element && target.closest(controls);
   if (!first.tops || !control) return false;
@@ -53,4 +54,10 @@ document.addEventListener("pointerdown", ({ timeStamp }) => {
   pointerDownAt = timeStamp;
 }, true);
 document.addEventListener("mousedown", cancelIfStray, true); // opens a select, and focuses a text field
-document.addEventListener("click", cancelIfStray, true);
+document.addEventListener("click", (event) => {
+  cancelIfStray(event);
+  pointerDownAt = undefined;
+}, true);
+document.addEventListener("pointercancel", () => {
+  pointerDownAt = undefined; // a swipe has no click
+}, true);

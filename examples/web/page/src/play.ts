@@ -277,17 +277,21 @@ export class Play implements Hands {
     this.frame?.drawn();
   }
 
-  /** Moves the focus to the next control if its element was removed, like a played card, or hidden, like the hand at a result. */
+  /**
+   * Moves the focus to the next control if its element was removed, like a played card, or hidden, like the hand at a result.
+   * The final result takes the focus itself, so that a doubled Enter starts no new match.
+   */
   private keepFocus(): void {
     const displayed = (element: Element) => element.getClientRects().length > 0;
     const active = document.activeElement;
     if (active && this.page.contains(active) && displayed(active)) return;
-    [...this.page.querySelectorAll<HTMLElement>(".result button, .hand button, .buttons button")].find(displayed)?.focus();
+    const next = [...this.page.querySelectorAll<HTMLElement>(".result.over, .result button, .hand button, .buttons button")].find(displayed);
+    next?.focus({ preventScroll: next.closest(".result") !== null }); // scrolling could hide the result's heading
   }
 
   private result(sight: Sight, roundOver: boolean): Child {
     const { words, view } = sight;
-    return h("div", { key: "result", class: `result${this.over ? " over" : ""}`, role: "group", "aria-label": words.standing }, this.over ? drawEnd(sight, this.leaving) : [
+    return h("div", { key: "result", class: `result${this.over ? " over" : ""}`, role: "group", "aria-label": words.standing, tabindex: this.over && -1 }, this.over ? drawEnd(sight, this.leaving) : [
       h("h2", null, roundOver && "round" in view ? words.roundOver(view.round) : words.over),
       boardOf(view.game).result(sight),
       h("div", { class: "buttons" }, this.source.proceed && h("button", { type: "button", class: "main", onclick: () => this.proceed() }, words.next)),
