@@ -36,12 +36,16 @@ interface Ending {
 let lastNumber: number | undefined;
 
 /**
- * Returns the number of a new request. The random start separates it from those of another copy of this package. It does
- * not come from Math.random, which a program may have seeded for its deals; without crypto, it comes from the clock.
+ * Returns a start for the numbers that separates them from those of another copy of this package. It avoids Math.random,
+ * which a program may have seeded for its deals. Without crypto, the copies count themselves, and each takes its own range.
  */
-function nextNumber(): number {
-  lastNumber ??= (globalThis.crypto?.getRandomValues?.(new Uint32Array(1))[0] ?? Date.now() * 1000) % 2 ** 30;
-  return ++lastNumber;
+function firstNumber(): number {
+  const random = globalThis.crypto?.getRandomValues?.(new Uint32Array(1))[0];
+  if (random !== undefined) return random % 2 ** 30;
+  const key = Symbol.for("cardverse-rules copies");
+  const copies: number = (Reflect.get(globalThis, key) ?? 0) + 1;
+  Reflect.set(globalThis, key, copies); // unlike an assignment, this does not throw if globalThis is frozen
+  return copies * 2 ** 30;
 }
 
 /** Posts a request. One that cannot be cloned, such as a Proxy from Vue, goes as a JSON copy, which is all that the engine reads. */
@@ -62,7 +66,8 @@ export function connect(port: Port, { language, close, failed }: { language?: bo
     waiting.delete(message.number);
   });
   const { call, end } = calls((request, answer, fail) => {
-    const number = nextNumber();
+    lastNumber ??= firstNumber();
+    const number = ++lastNumber;
     post(port, number, request);
     waiting.set(number, (message) => (message.answer ? answer(message.answer) : fail(new Error(message.error))));
   });

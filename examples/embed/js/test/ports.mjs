@@ -20,18 +20,25 @@ port1.addEventListener("message", ({ data }) => requests.push(data.request));
 const [recipe] = /const engine = .*serve\(.*self\);/s.exec(readFileSync("node_modules/cardverse-rules/index.d.ts", "utf8"));
 const served = new Function("start", "serve", "self", `${recipe.replaceAll("*", "")} return engine;`)(start, serve, port1);
 
-// Each client gets its own responses, even if it uses another copy of the package.
-const clients = [connect(port2), connect(port2), require("cardverse-rules").connect(port2)];
-const matches = await Promise.all(clients.map((client) => client.open({ game: "core7", seats: ["person", "easy"] })));
-assert.equal(new Set(matches.map(({ number }) => number)).size, clients.length);
+/** Loads another copy of the package. */
+function loadCopy() {
+  for (const path of Object.keys(require.cache)) delete require.cache[path];
+  return require("cardverse-rules");
+}
 
-// A runtime may lack crypto. A copy of the package makes its first request there.
-for (const path of Object.keys(require.cache)) delete require.cache[path];
+async function assertSeparateResponses(engines) {
+  const matches = await Promise.all(engines.map((engine) => engine.open({ game: "core7", seats: ["person", "easy"] })));
+  assert.equal(new Set(matches.map(({ number }) => number)).size, engines.length);
+}
+
+// Each client gets its own responses, even if it uses another copy of the package, and even in a runtime without crypto.
+const clients = [connect(port2), connect(port2), loadCopy().connect(port2)];
+await assertSeparateResponses(clients);
 const cryptoProperty = Object.getOwnPropertyDescriptor(globalThis, "crypto");
 delete globalThis.crypto;
-assert.equal((await require("cardverse-rules").connect(port2).call({ v: 1, type: "about" })).type, "about");
+await assertSeparateResponses(Array.from({ length: 5 }, () => loadCopy().connect(port2)));
 Object.defineProperty(globalThis, "crypto", cryptoProperty);
-Math.random = random; // run, below, names its task with it
+Math.random = random; // match.run draws its task name from Math.random
 
 const cloneable = { v: 1, type: "about", absent: undefined, bytes: Uint8Array.of(1), date: new Date(0) };
 await clients[0].call(cloneable);
