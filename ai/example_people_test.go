@@ -48,7 +48,8 @@ func ExampleTable_Step() {
 		case "undo":
 			err = undo(match)
 		case "save": // replaces the previous save, so give each match its own file
-			// Truncated text can load as another match: write a temporary file and rename it, or use JSON.
+			// Truncated text can load as a shorter match, or with a wrong last move. Replace the file
+			// atomically, by writing a temporary one and renaming it, or use JSON.
 			var text []byte
 			if text, err = president.RecordOf(match).MarshalText(); err == nil {
 				saved = text

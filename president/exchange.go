@@ -37,7 +37,7 @@ func (b *board) pairs() [2]pair { // P22, H6
 // pairOf returns the pair to which a seat belongs in this round. It reports false if there is none or the deal is
 // incomplete.
 func (b *board) pairOf(seat cards.Seat) (pair, bool) {
-	isFirstRound := b.previous.Len() == 0 // it has no pairs, so View can skip computing them
+	isFirstRound := b.previous.Len() == 0 // it has no exchange, and returning early keeps View fast
 	if isFirstRound || b.dealt != 0 || seat < 0 {
 		return pair{}, false
 	}

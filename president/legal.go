@@ -170,7 +170,7 @@ func (s State) AppendLegal(dst []Action, seat cards.Seat) []Action {
 }
 
 // allocateIfNoCapacity returns dst, or a new slice for an estimated number of actions if dst has no capacity. That saves
-// growing a nil slice several times. Any other slice is kept, because it may be large enough even if the estimate is larger.
+// growing a nil slice several times. Any other slice is kept, because the estimate may exceed the number of actions.
 func allocateIfNoCapacity(dst []Action, estimate int) []Action {
 	if cap(dst) == 0 {
 		return make([]Action, 0, estimate)

@@ -92,8 +92,8 @@ var nonPlayers = [...]cards.Seat{cards.Chance, cards.Nobody, cards.MaxSeat + 1, 
 //   - the notation round-trips through Parse, if set
 //
 // The checks of the model's position, of Parse and of changes in place need a Notation. If it lists maps in
-// random order, a change in place that only reorders the text may go undetected. If even the text's bytes vary
-// from call to call, every change in place goes undetected.
+// random order, a change in place that only reorders the text may go undetected. If the bytes themselves vary
+// from call to call, and not only their order, every change in place goes undetected.
 func (g Game[S, V, A, E, O]) Play(t T, m Match[S, A]) {
 	t.Helper()
 	start := g.notation(m.Start)
