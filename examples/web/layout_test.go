@@ -269,11 +269,14 @@ func TestLayout_LargeCards(t *testing.T) {
 	t.Parallel()
 	b := open(t, phone)
 	b.awaitEngine()
-	b.resumeAsSeat0(findRecord(t, 4, func(s president.State) bool {
+	b.resumeAsSeat0(findRecordWithRules(t, president.Default(4), func(s president.State) bool {
 		top, _ := s.Top()
-		return s.Turn() == 0 && top.Len() > 0 && s.Hand(0).Len() == 13
+		return s.Turn() == 0 && top.Len() > 0 && s.Hand(0).Len() > 10
 	}))
-	b.click(".guide button")
 	sizes := [][2]int64{{900, 700}, {768, 730}, {900, 800}, {900, 864}, {768, 1024}}
-	b.visibleInWindows(sizes, "large-cards", ".pile .set:last-of-type :is(.face, .by), .hand .card")
+	const table = ".pile .set:last-of-type :is(.face, .by), .hand .card"
+	b.text(".guide")
+	b.visibleInWindows(sizes, "large-cards-tip", table)
+	b.click(".guide button")
+	b.visibleInWindows(sizes, "large-cards", table)
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
 	site "github.com/cardverse/rules/examples/web/page"
@@ -155,19 +156,28 @@ func (b *browser) clickWithoutPointer(selector string, seconds input.TimeSinceEp
 // The guard against a double tap expires for a press without pointer events too, whatever came before it.
 func TestRemove_ThenScreenReader(t *testing.T) {
 	t.Parallel()
-	for name, remove := range map[string]func(b *browser){
-		"a tap": func(b *browser) { b.tap(removeMatchButton) },
-		"a double tap": func(b *browser) {
+	// tapAndTouch taps ✕, and soon afterwards touches the same place again.
+	tapAndTouch := func(fingers int, end input.DispatchTouchEventType) func(*browser) {
+		return func(b *browser) {
 			b.tap(removeMatchButton)
 			b.settle()
-			b.touchAtTime(b.lastInput+0.25, "touchStart", b.center(removeMatchButton))
-			b.touch("touchEnd")
-		},
-		"a tap and a canceled touch": func(b *browser) {
-			b.tap(removeMatchButton)
+			at := b.center(removeMatchButton)
+			points := []*input.TouchPoint{{X: at.X, Y: at.Y, ID: new(0.0)}, {X: at.X - 20, Y: at.Y, ID: new(1.0)}}
+			b.touchAtTime(b.lastInput+0.25, "touchStart", points[:fingers]...)
+			b.touch(end)
+		}
+	}
+	for name, remove := range map[string]func(*browser){
+		"a tap":                            func(b *browser) { b.tap(removeMatchButton) },
+		"a double tap":                     tapAndTouch(1, "touchEnd"),
+		"a tap and a canceled touch":       tapAndTouch(1, "touchCancel"),
+		"a tap and a tap with two fingers": tapAndTouch(2, "touchEnd"),
+		"a click and a right click": func(b *browser) {
+			call(b, emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{})
+			b.click(removeMatchButton)
 			b.settle()
-			b.touchAtTime(b.lastInput+0.25, "touchStart", b.center(removeMatchButton))
-			b.touch("touchCancel")
+			at := b.center(removeMatchButton)
+			b.do(chromedp.MouseClickXY(at.X, at.Y, chromedp.ButtonRight, func(p *input.DispatchMouseEventParams) { p.Timestamp = b.lastInput + 0.25 }))
 		},
 		"a double press without a pointer": func(b *browser) {
 			b.timestamp()

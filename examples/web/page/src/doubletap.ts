@@ -50,8 +50,9 @@ function cancelIfStray(event: MouseEvent): void {
   event.stopImmediatePropagation();
 }
 
-document.addEventListener("pointerdown", ({ timeStamp }) => {
-  pointerDownAt = timeStamp;
+document.addEventListener("pointerdown", ({ button, isPrimary, timeStamp }) => {
+  const canClick = button === 0 && isPrimary; // unlike the right button or a second finger
+  pointerDownAt = canClick ? timeStamp : undefined;
 }, true);
 document.addEventListener("mousedown", cancelIfStray, true); // opens a select, and focuses a text field
 document.addEventListener("click", (event) => {
