@@ -40,8 +40,11 @@ let lastNumber: number | undefined;
  * which a program may have seeded for its deals. Without crypto, the copies count themselves, and each takes its own range.
  */
 function firstNumber(): number {
-  const random = globalThis.crypto?.getRandomValues?.(new Uint32Array(1))[0];
-  if (random !== undefined) return random % 2 ** 30;
+  if (typeof globalThis.crypto?.getRandomValues === "function") {
+    const bytes = new Uint8Array(4);
+    globalThis.crypto.getRandomValues(bytes); // a polyfill may accept only bytes, and return nothing
+    return new DataView(bytes.buffer).getUint32(0) % 2 ** 30;
+  }
   const key = Symbol.for("cardverse-rules copies");
   const copies: number = (Reflect.get(globalThis, key) ?? 0) + 1;
   Reflect.set(globalThis, key, copies); // unlike an assignment, this does not throw if globalThis is frozen

@@ -1,6 +1,7 @@
 // Requests that cross a port: from a reactive framework, from several clients, and to a worker that is still starting.
 
 import assert from "node:assert/strict";
+import { randomFillSync } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 
@@ -37,6 +38,14 @@ await assertSeparateResponses(clients);
 const cryptoProperty = Object.getOwnPropertyDescriptor(globalThis, "crypto");
 delete globalThis.crypto;
 await assertSeparateResponses(Array.from({ length: 5 }, () => loadCopy().connect(port2)));
+// A polyfill may accept only bytes, and return nothing.
+globalThis.crypto = {
+  getRandomValues(bytes) {
+    assert.ok(bytes instanceof Uint8Array);
+    randomFillSync(bytes);
+  },
+};
+await assertSeparateResponses([loadCopy().connect(port2), loadCopy().connect(port2)]);
 Object.defineProperty(globalThis, "crypto", cryptoProperty);
 Math.random = random; // match.run draws its task name from Math.random
 
