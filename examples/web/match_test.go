@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/core7"
 )
 
 // TestMatches plays whole matches on a phone and on a desktop, by mouse and by keyboard. It reloads the page during each.
@@ -79,6 +81,53 @@ func TestRevealedCardsStayVisible(t *testing.T) {
 	b.playUntil(`document.querySelector(".rounds")`)
 	b.until(`document.querySelector(".seats .state").textContent === "locked" || document.querySelector(".prompt").textContent.includes("discard")`)
 	require.Equal(t, 2, eval[int](b, `document.querySelectorAll(".duel.open .color").length`))
+}
+
+// holdPauses selects the slow pace, and makes each pause of a pass's length last until the test calls endPause.
+const holdPauses = `(() => {
+	localStorage["cardverse settings"] = '{"language":"en","pace":"slow"}';
+	performance.now = () => 0; // so that the bot's thinking time does not shorten a pause
+	const set = setTimeout;
+	globalThis.setTimeout = (run, delay) => (delay === 960 ? (globalThis.endPause = run) : set(run, delay));
+})()`
+
+// In CORE7, a bot's discard and lock follow the pace. The player's own move and its reveal never wait.
+func TestPace_Core7(t *testing.T) {
+	t.Parallel()
+	b := open(t, phone, holdPauses)
+	b.awaitEngine()
+	red, green, gray := core7.Red, core7.Green, core7.Gray
+	record := core7.Record{Tags: core7.Tags{Players: longNames[:2]}, Rules: core7.Default(), Actions: []core7.Action{
+		core7.Choose(0, core7.HandOf(red, gray, gray, gray, gray, gray, gray)),
+		core7.Choose(1, core7.HandOf(green, green, green, green, green, green, green)),
+		core7.Lock(0, gray),
+	}}
+	lock := func(color string) {
+		b.click(".hand [data-card=" + color + "]")
+		b.click(".at-play")
+	}
+	lastLine := func() string {
+		b.settle()
+		return b.text(lastLogLine)
+	}
+	b.resumeStored("core7", record.Tags.Players, record.Notation())
+	require.Contains(t, lastLine(), "Round 1", "the bot locks last")
+	lock("red")
+	require.Contains(t, lastLine(), "Round 2", "the player locks during the pause")
+	eval[any](b, `endPause()`)
+	require.Contains(t, lastLine(), "discards")
+	eval[any](b, `endPause()`)
+	require.Contains(t, lastLine(), "locks")
+
+	eval[any](b, `probe.hold("run")`)
+	lock("gray")
+	b.until(`probe.awaits("run")`)
+	eval[any](b, `probe.release(), probe.hold("observations")`)
+	b.until(`probe.awaits("observations")`)
+	lock("gray")
+	b.until(`!probe.awaits("act")`)
+	eval[any](b, `probe.release()`)
+	require.Contains(t, lastLine(), "Round 4", "the player locks just before the pause")
 }
 
 // The result appears even if the player ends the match while the page is still asking whether a bot has to act.

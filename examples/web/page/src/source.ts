@@ -139,7 +139,8 @@ export class LocalMatch implements Source {
   private length(news: readonly Moment[]): number {
     const happened = new Set(news.map(({ observation }) => observation.type));
     const mine = news.some(({ observation }) => "seat" in observation && observation.seat === this.seat);
-    if (mine || !["played", "passed", "returned"].some((type) => happened.has(type as never))) return 0;
+    if (mine || this.acted || happened.has("revealed")) return 0; // the player's move and its reveal never wait
+    if (!["played", "passed", "returned", "locked", "discarded"].some((type) => happened.has(type as never))) return 0;
     return this.pause() * (happened.has("played") ? 1 : 0.6);
   }
 
