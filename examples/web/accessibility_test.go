@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/core7"
 	"github.com/cardverse/rules/president"
 )
 
@@ -138,7 +140,7 @@ func TestAccessibility(t *testing.T) {
 	}
 }
 
-// Sentences that a phone has no room for are still in the accessibility tree, and the focus moves to each result.
+// Sentences that a phone has no room for are still in the accessibility tree, and the focus moves to the result.
 func TestAccessibility_LogAndFocus(t *testing.T) {
 	t.Parallel()
 	b := open(t, display{width: 390, height: 750, language: "en", theme: "light", reducedMotion: true, rounds: 1})
@@ -160,6 +162,7 @@ func TestAccessibility_LogAndFocus(t *testing.T) {
 	require.Greater(t, len(sentences), 10)
 	require.Subset(t, names, sentences)
 	require.Equal(t, sentences[:len(sentences)-1], b.hiddenTexts(".story p"), "only the last sentence is displayed")
+	assert.Len(t, b.texts(".hand[role=toolbar]"), 1, "screen readers pass the arrow keys to a toolbar")
 
 	b.press(".at-play")
 	b.text(".result.over")
@@ -169,23 +172,57 @@ func TestAccessibility_LogAndFocus(t *testing.T) {
 	require.True(t, b.hasFocus(".result.over"), "the final result has the focus")
 	b.key(kb.Tab)
 	require.True(t, b.hasFocus(".result .main"), "Tab reaches Play again")
+}
 
-	// In a low window the buttons of a result are off the screen, and the focus must not scroll to them.
-	b.display.width, b.display.height = 844, 340
-	b.resize(b.display.width)
+// A result that takes the focus scrolls its heading into view, and its first button too if both fit.
+func TestAccessibility_ResultInView(t *testing.T) {
+	t.Parallel()
+	b := open(t, phone)
+	b.awaitEngine()
+	const heading, button = ".result h2", ".result .main"
+	const both = heading + ", " + button
+	playLastCard := func(width, height int64, scrollY int) {
+		b.display.width, b.display.height = width, height
+		b.resize(width)
+		b.click(".hand .card")
+		eval[any](b, fmt.Sprintf(`scrollTo(0, %d)`, scrollY))
+		b.key(kb.Enter)
+		b.text(heading)
+	}
+
 	rules := president.Default(6)
 	rules.Rounds = 2
-	for round, focused := range []string{".result:not(.over) .main", ".result.over"} {
+	for _, c := range []struct {
+		round           int
+		height          int64
+		focused, inView string
+		scrolls         bool
+	}{
+		{1, 380, button, both, true},
+		{1, 470, button, both, false},
+		{2, 340, ".result.over", heading, true},
+	} {
 		b.resumeAsSeat0(findRecordWithRules(t, rules, func(s president.State) bool {
 			end, err := s.Next(president.Play(0, s.Hand(0)))
-			return err == nil && s.Round() == round+1 && s.Hand(0).Len() == 1 && end.Phase() != president.Playing
+			return err == nil && s.Round() == c.round && s.Hand(0).Len() == 1 && end.Phase() != president.Playing
 		}))
-		b.click(".hand .card")
-		eval[any](b, `scrollTo(0, 0)`)
-		b.key(kb.Enter)
-		b.text(".result")
+		playLastCard(844, c.height, 0)
 		b.settle()
-		assert.True(t, b.hasFocus(focused), "%s has the focus", focused)
-		assert.Zero(t, eval[float64](b, `scrollY`), "the scroll position at %s", focused)
+		assert.True(t, b.hasFocus(c.focused), "focus: %+v", c)
+		assert.Empty(t, b.outOfView(c.inView), "%+v", c)
+		assert.Equal(t, c.scrolls, eval[bool](b, `scrollY > 0`), "scrolling: %+v", c)
 	}
+
+	// CORE7's hand is at the foot of the page, so the result appears above the screen.
+	record := sevenTies(core7.Red)
+	record.Tags = core7.Tags{Players: longNames[:2]}
+	record.Actions = record.Actions[:len(record.Actions)-2]
+	b.resumeStored("core7", record.Tags.Players, record.Notation())
+	b.settle()
+	eval[any](b, `probe.hold("hint")`) // delays the analysis
+	playLastCard(568, 270, 1000)
+	assert.Empty(t, b.outOfView(both))
+	eval[any](b, `scrollTo(0, 0), probe.release()`)
+	b.verdict()
+	assert.Zero(t, eval[float64](b, `scrollY`), "the analysis scrolled the page")
 }

@@ -27,10 +27,17 @@ func (b *browser) requireVisible(selectors ...string) {
 	}
 }
 
-// hiddenTexts returns the text of each matching element that is off screen or covered, with the page scrolled to the top.
+// hiddenTexts is like outOfView, with the page scrolled to the top.
 func (b *browser) hiddenTexts(selector string) []string {
 	b.Helper()
-	return eval[[]string](b, fmt.Sprintf(`scrollTo(0, 0), [...document.querySelectorAll(%q)].filter((element) => {
+	eval[any](b, `scrollTo(0, 0)`)
+	return b.outOfView(selector)
+}
+
+// outOfView returns the text of each matching element that is off screen or covered.
+func (b *browser) outOfView(selector string) []string {
+	b.Helper()
+	return eval[[]string](b, fmt.Sprintf(`[...document.querySelectorAll(%q)].filter((element) => {
 		const { left, right, top, bottom } = element.getBoundingClientRect();
 		return ![top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint((left + right) / 2, y)));
 	}).map((element) => element.textContent)`, selector))

@@ -286,7 +286,10 @@ export class Play implements Hands {
     const active = document.activeElement;
     if (active && this.page.contains(active) && displayed(active)) return;
     const next = [...this.page.querySelectorAll<HTMLElement>(".result.over, .result button, .hand button, .buttons button")].find(displayed);
-    next?.focus({ preventScroll: next.closest(".result") !== null }); // scrolling could hide the result's heading
+    const result = next?.closest(".result");
+    next?.focus({ preventScroll: result !== null });
+    result?.querySelector("button")?.scrollIntoView({ block: "nearest" });
+    result?.querySelector("h2")?.scrollIntoView({ block: "nearest" }); // last, so that the heading stays in view if only one fits
   }
 
   private result(sight: Sight, roundOver: boolean): Child {

@@ -46,7 +46,8 @@ export function drawHand(sight: Sight, above?: Child): Child {
   return [
     view.seat >= 0 && h("ol", { class: "me", "aria-label": words.you }, board.seats(sight)[0]),
     above && h("div", { class: "above" }, above),
-    h("div", { class: `hand ${view.game} ${view.phase}${most === 9 ? " few" : ""}`, role: "group", "aria-label": words.hand, onkeydown: along, ...finger,
+    // A screen reader passes the arrows and the shortcuts to a toolbar, but keeps them for itself in a group.
+    h("div", { class: `hand ${view.game} ${view.phase}${most === 9 ? " few" : ""}`, role: "toolbar", "aria-label": words.hand, onkeydown: along, ...finger,
       vars: { "--row": row, "--columns": count > row ? Math.ceil(most / 2) : count, "--most": Math.max(most, 11), "--all": count } },
     board.hand(sight)),
   ];
