@@ -82,6 +82,7 @@ func (r Reason) Error() string { return "core7: " + r.message() }
 func (r Reason) Code() string { return reasons[r.orZero()].code }
 
 // Clause returns the clause that the reason enforces; none if the state or the action is the zero value.
+// Each reason has one fixed clause, so [ErrNotHeld] cites C4 for a discard as well as for a lock.
 func (r Reason) Clause() Clause { return reasons[r.orZero()].clause }
 
 // ParseReason returns the reason with the given code. The error is a *[ParseError].

@@ -35,8 +35,10 @@
 //
 // # Options
 //
-// [Default] returns the official rules, whose options are Rules.Players, Rules.Rounds, Rules.Revolution and
-// Rules.Leader. House rules are off by default and can be combined freely:
+// [Default] returns the official rules, whose options are Rules.Players, Rules.Rounds and Rules.Revolution. They do not
+// say who leads later rounds, so Rules.Leader selects an interpretation (P5).
+//
+// House rules are off by default and can be combined freely:
 //
 //	Rules.Opener    the 3 of clubs opens the match (H1)
 //	Rules.Reenter   a pass lasts only until the next set is played (H2)

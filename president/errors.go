@@ -125,6 +125,7 @@ func (r Reason) Error() string { return "president: " + r.message() }
 func (r Reason) Code() string { return reasons[r.orZero()].code }
 
 // Clause returns the clause that the reason enforces; none if the state or the action is the zero value.
+// Each reason has one fixed clause, so [ErrNotHeld] cites P7 for a return as well as for a play.
 func (r Reason) Clause() Clause { return reasons[r.orZero()].clause }
 
 // ParseReason returns the reason with the given code. The error is a *[ParseError].
