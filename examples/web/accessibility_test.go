@@ -194,19 +194,20 @@ func TestAccessibility_ResultInView(t *testing.T) {
 	rules.Rounds = 2
 	for _, c := range []struct {
 		round           int
-		height          int64
+		width, height   int64
 		focused, inView string
 		scrolls         bool
 	}{
-		{1, 380, button, both, true},
-		{1, 470, button, both, false},
-		{2, 340, ".result.over", heading, true},
+		{1, 844, 380, button, both, true},
+		{1, 844, 470, button, both, false},
+		{1, 1000, 440, button, both, true}, // the hand's buttons cover the foot of the window
+		{2, 844, 340, ".result.over", heading, true},
 	} {
 		b.resumeAsSeat0(findRecordWithRules(t, rules, func(s president.State) bool {
 			end, err := s.Next(president.Play(0, s.Hand(0)))
 			return err == nil && s.Round() == c.round && s.Hand(0).Len() == 1 && end.Phase() != president.Playing
 		}))
-		playLastCard(844, c.height, 0)
+		playLastCard(c.width, c.height, 0)
 		b.settle()
 		assert.True(t, b.hasFocus(c.focused), "focus: %+v", c)
 		assert.Empty(t, b.outOfView(c.inView), "%+v", c)
@@ -225,4 +226,35 @@ func TestAccessibility_ResultInView(t *testing.T) {
 	eval[any](b, `scrollTo(0, 0), probe.release()`)
 	b.verdict()
 	assert.Zero(t, eval[float64](b, `scrollY`), "the analysis scrolled the page")
+
+	eval[any](b, `document.querySelector(".result .main").scrollIntoView()`)
+	b.touchAtTime(b.lastInput+0.1, "touchStart", b.center(button))
+	b.touch("touchEnd")
+	b.settle()
+	require.NotEmpty(t, b.texts(heading), "the second tap of a double tap started a rematch")
+	b.tap(button)
+	b.text(".stock")
+}
+
+// Online, a result scrolls clear of the notice above it and of the alert at its foot.
+func TestAccessibility_OnlineResultInView(t *testing.T) {
+	t.Parallel()
+	for height, inView := range map[int64]string{180: ".result h2", 310: ".result h2, .result .buttons .main"} {
+		d := phone
+		d.width, d.height = 568, height
+		table := &fakeTable{browser: newProfile(t, d, *seed).tab("/#one", fakeServerScript)}
+		table.awaitEngine()
+		table.deal(1)
+		table.sendEvent(30)
+		table.click(".at-undo") // puts the focus on the table
+		eval[any](table.browser, `scrollTo(0, 0)`)
+		table.here = false
+		for table.match.Pending() != 0 {
+			require.NoError(t, table.match.Apply(table.match.Look(table.match.Pending().First()).Choices()[0]))
+		}
+		table.sendEvent(0)
+		table.awaitNotice("The computer")
+		table.text(".result .alert")
+		assert.Empty(t, table.outOfView(inView), "at a height of %d", height)
+	}
 }

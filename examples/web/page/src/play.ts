@@ -286,10 +286,22 @@ export class Play implements Hands {
     const active = document.activeElement;
     if (active && this.page.contains(active) && displayed(active)) return;
     const next = [...this.page.querySelectorAll<HTMLElement>(".result.over, .result button, .hand button, .buttons button")].find(displayed);
-    const result = next?.closest(".result");
+    const result = next?.closest<HTMLElement>(".result");
     next?.focus({ preventScroll: result !== null });
-    result?.querySelector("button")?.scrollIntoView({ block: "nearest" });
-    result?.querySelector("h2")?.scrollIntoView({ block: "nearest" }); // last, so that the heading stays in view if only one fits
+    if (result) this.scrollToResult(result);
+  }
+
+  /** Brings a result's heading into view, and its first button too if both fit. */
+  private scrollToResult(result: HTMLElement): void {
+    const before = scrollY;
+    result.querySelector("button")?.scrollIntoView({ block: "nearest" });
+    result.querySelector("h2")?.scrollIntoView({ block: "nearest" });
+    if (scrollY === before) return;
+    // A button may now be under the second tap of a double tap on Play or Pass.
+    result.addEventListener("click", (event) => {
+      const fromPointer = event.detail > 0;
+      if (fromPointer && this.twice()) event.stopPropagation();
+    }, { capture: true });
   }
 
   private result(sight: Sight, roundOver: boolean): Child {
