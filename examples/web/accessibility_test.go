@@ -181,6 +181,7 @@ func TestAccessibility_ResultInView(t *testing.T) {
 	b.awaitEngine()
 	const heading, button = ".result h2", ".result .main"
 	const both = heading + ", " + button
+	const nextRound = ".result:not(.over) .main"
 	playLastCard := func(width, height int64, scrollY int) {
 		b.display.width, b.display.height = width, height
 		b.resize(width)
@@ -198,9 +199,9 @@ func TestAccessibility_ResultInView(t *testing.T) {
 		focused, inView string
 		scrolls         bool
 	}{
-		{1, 844, 380, button, both, true},
-		{1, 844, 470, button, both, false},
-		{1, 1000, 440, button, both, true}, // the hand's buttons cover the foot of the window
+		{1, 844, 380, nextRound, both, true},
+		{1, 844, 470, nextRound, both, false},
+		{1, 1000, 440, nextRound, both, true}, // the hand's buttons cover the foot of the window
 		{2, 844, 340, ".result.over", heading, true},
 	} {
 		b.resumeAsSeat0(findRecordWithRules(t, rules, func(s president.State) bool {
