@@ -18,7 +18,7 @@
 
 #include <stdint.h>
 
-#define CARDVERSE_VERSION "1.14.0"
+#define CARDVERSE_VERSION "1.15.0"
 
 #ifdef __cplusplus
 extern "C" {
