@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/cardverse/rules/examples/server/internal/freeport"
 )
 
 // cluster runs several server processes until ctx ends.
@@ -26,18 +28,18 @@ func cluster(ctx context.Context, o options) error {
 	if _, err := fmt.Sscan(port, &firstPort); err != nil {
 		return fmt.Errorf("invalid -addr %q: with -nodes, want host:port with the first node's port number", o.addr)
 	}
-	var addrs, peers []string
+	var addrs []string
 	for i := range o.nodes {
 		addr := net.JoinHostPort(host, fmt.Sprint(firstPort+i))
 		// Check every port first. If one node failed to listen, the others would write their directories and wait forever.
 		if err := canListen(addr); err != nil {
 			return fmt.Errorf("-addr: -nodes %d needs that many consecutive ports: %w", o.nodes, err)
 		}
-		peer, err := freeAddr()
-		if err != nil {
-			return err
-		}
-		addrs, peers = append(addrs, addr), append(peers, peer)
+		addrs = append(addrs, addr)
+	}
+	peers, err := peerAddrs(o.nodes, firstPort)
+	if err != nil {
+		return err
 	}
 	remove, err := o.prepareClient() // built once, and shared by all nodes
 	if err != nil {
@@ -74,11 +76,19 @@ func cluster(ctx context.Context, o options) error {
 	return err
 }
 
-// freeAddr returns an unused loopback address.
-func freeAddr() (string, error) {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return "", err
+// peerAddrs chooses the event log addresses of n nodes. It excludes their consecutive HTTP ports, which are not bound yet.
+func peerAddrs(n, firstHTTPPort int) ([]string, error) {
+	var httpPorts []int
+	for i := range n {
+		httpPorts = append(httpPorts, firstHTTPPort+i)
 	}
-	return l.Addr().String(), l.Close()
+	var peers []string
+	for range n {
+		peer, err := freeport.Next(httpPorts...)
+		if err != nil {
+			return nil, err
+		}
+		peers = append(peers, peer.String())
+	}
+	return peers, nil
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/examples/server/internal/freeport"
 	"github.com/cardverse/rules/examples/server/journal"
 )
 
@@ -171,7 +172,7 @@ func testOldestNATS(t *testing.T) {
 	hung, err := net.Listen("tcp", "127.0.0.1:0") // servers that hang or are down do not prevent a start
 	require.NoError(t, err)
 	defer hung.Close()
-	require.NoError(t, nc.SetServerPool(append(strings.Split(cluster, ","), hung.Addr().String(), reserveAddr())))
+	require.NoError(t, nc.SetServerPool(append(strings.Split(cluster, ","), hung.Addr().String(), must(freeport.Next()).String())))
 	open()
 
 	table, last := j.NewTable(), uint64(0)

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/examples/server/internal/freeport"
 )
 
 // A server that exits because of a flag has not created its data directory.
@@ -19,7 +21,7 @@ func TestFlags_Refused(t *testing.T) {
 	busy, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	defer busy.Close()
-	file, free := filepath.Join(t.TempDir(), "file"), reserveAddr()
+	file, free := filepath.Join(t.TempDir(), "file"), must(freeport.Next()).String()
 	require.NoError(t, os.WriteFile(file, nil, 0o600))
 	expand := strings.NewReplacer("BUSY", busy.Addr().String(), "BELOW", fmt.Sprint("127.0.0.1:", busy.Addr().(*net.TCPAddr).Port-1),
 		"FREE", free, "PEER", "127.0.0.1:1", "FILE", file, "LONG", strings.Repeat("n", 5000))

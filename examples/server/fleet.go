@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+
+	"github.com/cardverse/rules/examples/server/internal/freeport"
 )
 
 // fleet is several server processes on one log.
@@ -28,10 +30,11 @@ func (f *fleet) start(ctx context.Context, name, logURL string, share float64) e
 	if err != nil {
 		return err
 	}
-	addr, err := freeAddr()
+	free, err := freeport.Next()
 	if err != nil {
 		return err
 	}
+	addr := free.String()
 	cmd := exec.CommandContext(ctx, program, "-name", name, "-addr", addr, "-page", "none", "-bots", "1000000")
 	cmd.Env = append(os.Environ(), "CARDVERSE_NATS="+logURL)
 	stderr := new(bytes.Buffer)

@@ -33,6 +33,14 @@ func TestMain(m *testing.M) {
 	m.Run()
 }
 
+// must returns the value, or panics if there is an error.
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
 // Every command prints its usage for -h and exits with status 0.
 func TestHelp(t *testing.T) {
 	t.Setenv("GORACE", "atexit_sleep_ms=0") // the race detector would wait a second for goroutines, and -h starts none

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -21,6 +20,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/examples/server/internal/freeport"
 )
 
 type object = map[string]any
@@ -47,12 +48,13 @@ type process struct {
 
 var crashed = regexp.MustCompile(`(?m)^(WARNING: DATA RACE|panic: |fatal error: )`)
 
-// newNodes reserves addresses and directories for n nodes, and starts none.
+// newNodes chooses addresses and directories for n nodes, and starts none.
 func newNodes(t *testing.T, n int) *nodes {
 	s := &nodes{T: t, dir: t.TempDir(), processes: make([]*process, n), http: http.Client{Timeout: 8 * time.Second}}
 	s.http.Transport = &http.Transport{DisableKeepAlives: true} // on a reused connection, net/http retries automatically
 	for range n {
-		s.addrs, s.peers = append(s.addrs, reserveAddr()), append(s.peers, reserveAddr())
+		s.addrs = append(s.addrs, must(freeport.Next()).String())
+		s.peers = append(s.peers, must(freeport.Next()).String())
 	}
 	t.Cleanup(func() {
 		for i := range n {
@@ -65,20 +67,6 @@ func newNodes(t *testing.T, n int) *nodes {
 		}
 	})
 	return s
-}
-
-var lastPort atomic.Int32
-
-// reserveAddr returns a free loopback address below the ephemeral range. A node may be down for a minute, and any
-// outgoing connection could take an ephemeral port meanwhile.
-func reserveAddr() string {
-	for {
-		addr := fmt.Sprint("127.0.0.1:", 10000+(os.Getpid()*500+int(lastPort.Add(1)))%20000)
-		if l, err := net.Listen("tcp", addr); err == nil {
-			l.Close()
-			return addr
-		}
-	}
 }
 
 func (s *nodes) data(i int) string { return filepath.Join(s.dir, fmt.Sprint("node", i)) }

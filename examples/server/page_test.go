@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/examples/server/house"
+	"github.com/cardverse/rules/examples/server/internal/freeport"
 	"github.com/cardverse/rules/examples/server/journal"
 	"github.com/cardverse/rules/examples/server/table"
 )
@@ -50,7 +51,8 @@ func TestPage(t *testing.T) {
 		}
 		t.Skip("chromium is not installed")
 	}
-	addr, stop := servePage(t, "127.0.0.1:0", writeTables(t, map[string][]string{
+	addr := must(freeport.Next()).String() // the last scenario binds it again
+	stop := servePage(t, addr, writeTables(t, map[string][]string{
 		frozenInMatch:     {openEntry, startEntry, unknownEntry},
 		frozenBeforeGuest: {openEntry, unknownEntry, sitEntry, startEntry},
 	}))
@@ -96,15 +98,15 @@ func writeTables(t *testing.T, tables map[string][]string) string {
 	return data
 }
 
-// servePage runs a server until stop is called or the test ends, and returns its address.
-func servePage(t *testing.T, listen, data string) (addr string, stop func()) {
+// servePage runs a server until stop is called or the test ends.
+func servePage(t *testing.T, addr, data string) (stop func()) {
 	ctx, cancel := context.WithCancel(t.Context())
-	listening, ended := make(chan string, 1), make(chan error, 1)
+	listening, ended := make(chan struct{}), make(chan error, 1)
 	go func() {
-		ended <- serve(ctx, options{addr: listen, data: data, name: "one", maxLogSize: -1}, func(a string) { listening <- a })
+		ended <- serve(ctx, options{addr: addr, data: data, name: "one", maxLogSize: -1}, func(string) { close(listening) })
 	}()
 	select {
-	case addr = <-listening:
+	case <-listening:
 	case err := <-ended:
 		cancel()
 		t.Fatalf("the server did not start: %v", err)
@@ -116,7 +118,7 @@ func servePage(t *testing.T, listen, data string) (addr string, stop func()) {
 		}
 	})
 	t.Cleanup(stop)
-	return addr, stop
+	return stop
 }
 
 // Two players finish a match. One of them leaves midway and returns.

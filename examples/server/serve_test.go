@@ -17,6 +17,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/examples/server/internal/freeport"
 	"github.com/cardverse/rules/examples/server/journal"
 )
 
@@ -40,7 +41,7 @@ func TestServe_InvalidOptions(t *testing.T) {
 		"is in use by another server":     {"-page", "none", "-addr", "127.0.0.1:0", "-data", data},
 		`unexpected argument "verfy"`:     {"-page", "none", "-addr", "127.0.0.1:0", "-data", t.TempDir(), "verfy"},
 		"a cluster needs a -secret":       {"-page", "none", "-addr", "127.0.0.1:0", "-data", t.TempDir(), "-peers", "0.0.0.0:1,127.0.0.1:2", "-name", "a"},
-		"contains a single-server log":    {"-page", "none", "-addr", "127.0.0.1:0", "-data", singleNodeDir, "-peers", reserveAddr() + ",127.0.0.1:2", "-name", "a"},
+		"contains a single-server log":    {"-page", "none", "-addr", "127.0.0.1:0", "-data", singleNodeDir, "-peers", must(freeport.Next()).String() + ",127.0.0.1:2", "-name", "a"},
 		"-replicas 3 needs":               {"-replicas", "3"},
 		"without -nats":                   {"-nodes", "2", "-nats", "nats://127.0.0.1:1"},
 		"a -name for each server":         {"-peers", "127.0.0.1:1,127.0.0.1:2"},
@@ -61,8 +62,7 @@ func TestServe_InvalidOptions(t *testing.T) {
 func TestServe_Metrics(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	metrics, err := freeAddr()
-	require.NoError(t, err)
+	metrics := must(freeport.Next()).String()
 	addr, ended := make(chan string, 1), make(chan error, 1)
 	go func() {
 		ended <- serve(ctx, options{addr: "127.0.0.1:0", metrics: metrics, data: t.TempDir(), page: "none"}, func(a string) { addr <- a })
@@ -76,7 +76,7 @@ func TestServe_Metrics(t *testing.T) {
 		require.NoError(t, err)
 		return response.StatusCode, string(text)
 	}
-	_, err = http.Post(url+"/api/tables", "", strings.NewReader(`{"game":"core7","name":"Ann"}`))
+	_, err := http.Post(url+"/api/tables", "", strings.NewReader(`{"game":"core7","name":"Ann"}`))
 	require.NoError(t, err)
 	status, _ := get(url + "/api/tables/none")
 	require.Equal(t, http.StatusNotFound, status)

@@ -3,7 +3,6 @@ package house
 import (
 	"context"
 	"fmt"
-	"net"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -15,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/cardverse/rules/examples/server/internal/freeport"
 	"github.com/cardverse/rules/examples/server/internal/node"
 	"github.com/cardverse/rules/examples/server/internal/uptime"
 	"github.com/cardverse/rules/examples/server/journal"
@@ -141,17 +141,16 @@ func checkDocuments(t *testing.T, log Log) {
 // newClusterJournal returns a journal on three replicas. Its client has no node's name, so it moves no leaders.
 func newClusterJournal(t *testing.T) Log {
 	var peers []string
-	var reserved []net.Listener
-	for i := range 3 {
-		reserved = append(reserved, must(net.Listen("tcp", "127.0.0.1:0")))
-		peers = append(peers, reserved[i].Addr().String())
+	var ports []int
+	for range 3 {
+		addr := must(freeport.Next())
+		peers, ports = append(peers, addr.String()), append(ports, addr.Port)
 	}
 	var ns *server.Server
-	for i, l := range reserved {
-		require.NoError(t, l.Close())
+	for i, port := range ports {
 		ns = must(server.NewServer(&server.Options{
 			ServerName: fmt.Sprint("node", i), Host: "127.0.0.1", Port: server.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(),
-			Cluster: server.ClusterOpts{Name: "contract", Host: "127.0.0.1", Port: l.Addr().(*net.TCPAddr).Port},
+			Cluster: server.ClusterOpts{Name: "contract", Host: "127.0.0.1", Port: port},
 			Routes:  server.RoutesFromStr("nats://" + strings.Join(peers, ",nats://")), NoSigs: true, NoLog: true,
 		}))
 		ns.Start()

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -20,6 +19,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/cardverse/rules/examples/server/internal/datadir"
+	"github.com/cardverse/rules/examples/server/internal/freeport"
 	"github.com/cardverse/rules/examples/server/internal/redundancy"
 )
 
@@ -57,12 +57,11 @@ func newClusterIn(t *testing.T, dir string, n int) *cluster {
 
 // add gives the cluster another node, which is not started yet.
 func (c *cluster) add() {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+	addr, err := freeport.Next()
 	require.NoError(c, err)
-	c.peers = append(c.peers, l.Addr().String())
+	c.peers = append(c.peers, addr.String())
 	c.nodes = append(c.nodes, nil)
 	c.stops = append(c.stops, nil)
-	require.NoError(c, l.Close())
 }
 
 // start starts a node, and waits until it has the whole log.

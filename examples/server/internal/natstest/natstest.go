@@ -2,12 +2,13 @@
 package natstest
 
 import (
-	"net"
 	"testing"
 	"time"
 
 	"github.com/nats-io/nats-server/v2/server"
 	"github.com/stretchr/testify/require"
+
+	"github.com/cardverse/rules/examples/server/internal/freeport"
 )
 
 // Server is a JetStream server on a loopback port. It stops when its test ends.
@@ -21,8 +22,10 @@ type Server struct {
 
 // New starts a server with an empty store.
 func New(t testing.TB) *Server {
+	addr, err := freeport.Next()
+	require.NoError(t, err)
 	s := &Server{t: t, options: server.Options{
-		Host: "127.0.0.1", Port: server.RANDOM_PORT, JetStream: true, StoreDir: t.TempDir(), NoSigs: true, NoLog: true,
+		Host: "127.0.0.1", Port: addr.Port, JetStream: true, StoreDir: t.TempDir(), NoSigs: true, NoLog: true,
 	}}
 	s.Start()
 	t.Cleanup(s.Stop)
@@ -37,7 +40,6 @@ func (s *Server) Start() {
 	require.True(s.t, running.ReadyForConnections(20*time.Second))
 	s.running = running
 	s.URL = running.ClientURL()
-	s.options.Port = running.Addr().(*net.TCPAddr).Port
 }
 
 // Stop stops the server and waits for it.
