@@ -37,13 +37,14 @@ let lastNumber: number | undefined;
 
 /**
  * Returns a start for the numbers that separates them from those of another copy of this package. It avoids Math.random,
- * which a program may have seeded for its deals. Without crypto, the copies count themselves, and each takes its own range.
+ * which a program may have seeded for its deals. Without random bytes, the copies count themselves, and each takes its own range.
  */
 function firstNumber(): number {
   if (typeof globalThis.crypto?.getRandomValues === "function") {
     const bytes = new Uint8Array(4);
     globalThis.crypto.getRandomValues(bytes); // a polyfill may accept only bytes, and return nothing
-    return new DataView(bytes.buffer).getUint32(0) % 2 ** 30;
+    const random = new DataView(bytes.buffer).getUint32(0);
+    if (random !== 0) return random % 2 ** 30; // a mock may leave the bytes unchanged
   }
   const key = Symbol.for("cardverse-rules copies");
   const copies: number = (Reflect.get(globalThis, key) ?? 0) + 1;

@@ -16,6 +16,7 @@ const reactive = (value) => (value && typeof value === "object" ? new Proxy(valu
 
 // The recipe in index.d.ts must listen at once, because a browser's worker drops a message that has no listener.
 const { port1, port2 } = new MessageChannel();
+port2.setMaxListeners(Infinity); // each client adds a listener, and Node.js warns of more than ten
 const requests = [];
 port1.addEventListener("message", ({ data }) => requests.push(data.request));
 const [recipe] = /const engine = .*serve\(.*self\);/s.exec(readFileSync("node_modules/cardverse-rules/index.d.ts", "utf8"));
@@ -45,6 +46,9 @@ globalThis.crypto = {
     randomFillSync(bytes);
   },
 };
+await assertSeparateResponses([loadCopy().connect(port2), loadCopy().connect(port2)]);
+// A mock may return new bytes, and leave its argument unchanged.
+globalThis.crypto = { getRandomValues: (bytes) => randomFillSync(bytes.slice()) };
 await assertSeparateResponses([loadCopy().connect(port2), loadCopy().connect(port2)]);
 Object.defineProperty(globalThis, "crypto", cryptoProperty);
 Math.random = random; // match.run draws its task name from Math.random
