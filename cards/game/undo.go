@@ -22,7 +22,7 @@ var errCounters = errors.New("game: cannot undo: the sequence numbers would exce
 // [Host.Actions] to one that is not by cards.Chance, or to the Action of that move's [Receipt].
 //
 // In CORE7, a fair takeback of a reveal removes both locks. After "0:lock=R 1:lock=G", Undo(1) would hold seat 0 to a
-// red that seat 1 has seen.
+// red that seat 1 has seen; use Undo(2).
 func (h *Host[S, V, A, E, O]) Undo(n int) error {
 	m := h.match()
 	switch {

@@ -26,7 +26,7 @@ var (
 )
 
 // Next returns a loopback address whose port is unused and is not in exclude. It tries the ports in order, so a process gets
-// the same one again only after all others. It is safe for concurrent use.
+// the same one again only after it has tried all the others. It is safe for concurrent use.
 func Next(exclude ...int) (*net.TCPAddr, error) {
 	lastErr := errors.New("all were excluded")
 	for range maxAttempts {
