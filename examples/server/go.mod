@@ -4,8 +4,8 @@ go 1.26.7
 
 require (
 	github.com/anishathalye/porcupine v1.3.1
-	github.com/cardverse/rules v0.0.0-20261231151543-922bf2dba1b5
-	github.com/cardverse/rules/examples/web v0.0.0-20261231151543-922bf2dba1b5
+	github.com/cardverse/rules v0.0.0-20261231153952-59e00ff12085
+	github.com/cardverse/rules/examples/web v0.0.0-20261231153952-59e00ff12085
 	github.com/chromedp/cdproto v0.161.6
 	github.com/chromedp/chromedp v0.24.2
 	github.com/gofrs/flock v0.13.2
@@ -25,7 +25,7 @@ require (
 require (
 	github.com/antithesishq/antithesis-sdk-go v0.9.0-default-no-op // indirect
 	github.com/beorn7/perks v1.0.1 // indirect
-	github.com/cardverse/rules/examples/embed v0.0.0-20261231151543-922bf2dba1b5 // indirect
+	github.com/cardverse/rules/examples/embed v0.0.0-20261231153952-59e00ff12085 // indirect
 	github.com/cespare/xxhash/v2 v2.3.0 // indirect
 	github.com/evanw/esbuild v0.28.2 // indirect
 	github.com/go-json-experiment/json v0.0.0-20260213210345-44df1a37e875 // indirect

@@ -4,7 +4,7 @@ go 1.26.7
 
 require (
 	github.com/BurntSushi/toml v1.6.0
-	github.com/cardverse/rules v0.0.0-20261231151543-922bf2dba1b5
+	github.com/cardverse/rules v0.0.0-20261231153952-59e00ff12085
 	github.com/fxamacker/cbor/v2 v2.10.0
 	github.com/google/go-cmp v0.7.0
 	github.com/jackc/pgx/v5 v5.13.0

@@ -5,7 +5,7 @@ go 1.26.7
 require (
 	charm.land/bubbletea/v2 v2.1.1
 	charm.land/lipgloss/v2 v2.1.0
-	github.com/cardverse/rules v0.0.0-20261231151543-922bf2dba1b5
+	github.com/cardverse/rules v0.0.0-20261231153952-59e00ff12085
 	github.com/charmbracelet/x/ansi v0.11.9
 	github.com/charmbracelet/x/term v0.2.2
 	github.com/creack/pty v1.1.24

@@ -3,8 +3,8 @@ module github.com/cardverse/rules/examples/web
 go 1.26.7
 
 require (
-	github.com/cardverse/rules v0.0.0-20261231151543-922bf2dba1b5
-	github.com/cardverse/rules/examples/embed v0.0.0-20261231151543-922bf2dba1b5
+	github.com/cardverse/rules v0.0.0-20261231153952-59e00ff12085
+	github.com/cardverse/rules/examples/embed v0.0.0-20261231153952-59e00ff12085
 	github.com/chromedp/cdproto v0.161.6
 	github.com/chromedp/chromedp v0.24.2
 	github.com/evanw/esbuild v0.28.2
